@@ -1,14 +1,14 @@
 import type { World } from '../../src/core/engine/world.ts'
 import { fitted, textWidth, valueIn } from '../../src/ui/stage/draw/text-measure.ts'
 import { wrapped } from '../../src/ui/stage/draw/wrap.ts'
-import { isRing } from '../../src/view-model/scene/layout/ring-threshold.ts'
-import { filled } from '../../src/view-model/scene/layout/fit-to-stage.ts'
-import { layoutOf, parted } from '../../src/view-model/scene/layout/layout.ts'
-import { ringLayoutOf } from '../../src/view-model/scene/layout/ring-layout.ts'
-import { stages } from '../../src/view-model/scene/layout/testing/clashes.ts'
-import { forPeople, isTold, narrate } from '../../src/view-model/scene/narrate.ts'
-import { sceneOf } from '../../src/view-model/scene/scene.ts'
-import { chronicleOf } from '../../src/view-model/scene/spacetime/diagram-model.ts'
+import { usesRingLayout } from '../../src/view-model/scene/layout/ring-threshold.ts'
+import { fitNodesToStage } from '../../src/view-model/scene/layout/fit-to-stage.ts'
+import { layOutSmallCluster, applyPartitionToLayout } from '../../src/view-model/scene/layout/stage-layout.ts'
+import { layOutLargeCluster } from '../../src/view-model/scene/layout/ring-layout.ts'
+import { testStages } from '../../src/view-model/scene/layout/testing/overlaps.ts'
+import { humanizeText, isCaptionWorthy, narrateEvent } from '../../src/view-model/scene/narrate.ts'
+import { buildScene } from '../../src/view-model/scene/scene.ts'
+import { getDiagramModel } from '../../src/view-model/scene/spacetime/diagram-model.ts'
 import type { Player } from '../../src/runtime/player/player.ts'
 import { verdictsAt } from '../../src/runtime/verdicts.ts'
 
@@ -23,7 +23,7 @@ function* textsIn(value: unknown, depth = 0): Generator<string> {
 /** Looks at a run as the page does, at its beginning, on the way and at its end, without drawing it. `breathe`: between what a page does in turns. */
 export async function lookAt(player: Player, breathe: () => Promise<void>): Promise<void> {
   const { plan } = player.run()
-  const box = stages.laptop
+  const box = testStages.laptop
   for (const share of [undefined, 0, 0.2, 0.45, 0.7, 1]) {
     if (share !== undefined) player.seek(Math.floor(plan.endsAt * share))
     await breathe()
@@ -32,33 +32,37 @@ export async function lookAt(player: Player, breathe: () => Promise<void>): Prom
     const { moment, at } = player.getState()
     const { timeline } = run
     const trace = timeline.trace.slice(0, timeline.traceCount(moment))
-    for (const event of trace.filter(isTold).slice(-20)) {
-      narrate(event, { plan, trace })
+    for (const event of trace.filter(isCaptionWorthy).slice(-20)) {
+      narrateEvent(event, { plan, trace })
       await breathe()
     }
-    for (const { why } of verdictsAt(run, moment)) forPeople(why, plan)
+    for (const { why } of verdictsAt(run, moment)) humanizeText(why, plan)
     await breathe()
-    chronicleOf(timeline, moment)
+    getDiagramModel(timeline, moment)
     await breathe()
-    const lay = isRing(plan.nodes.length) ? ringLayoutOf : layoutOf
-    const layout = parted(lay(filled(plan.nodes, box), world.sides, box), plan.nodes, world.sides)
+    const lay = usesRingLayout(plan.nodes.length) ? layOutLargeCluster : layOutSmallCluster
+    const layout = applyPartitionToLayout(
+      lay(fitNodesToStage(plan.nodes, box), world.sides, box),
+      plan.nodes,
+      world.sides,
+    )
     await breathe()
-    const scene = sceneOf({
+    const scene = buildScene({
       world,
       at,
       plan,
       trace: timeline.trace,
-      traced: trace.length,
-      endangered: new Map(),
+      eventCount: trace.length,
+      risks: new Map(),
       motion: true,
       layout,
-      places: layout.places,
+      positions: layout.positions,
     })
     await breathe()
     for (const text of new Set(
       textsIn([
-        scene.nodes.map(({ look }) => look),
-        scene.packets.map(({ look }) => look),
+        scene.nodes.map(({ model: look }) => look),
+        scene.packets.map(({ model: look }) => look),
         scene.receipts,
         plan.nodes.map(({ name }) => name),
       ]),

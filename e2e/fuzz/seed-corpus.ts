@@ -3,7 +3,7 @@ import { buildRunHistory } from '../../src/core/checkers/run-to-history.ts'
 import type { Scenario } from '../../src/core/engine/scenario.ts'
 import { writeEdnHistory } from '../../src/core/history-formats/write-edn.ts'
 import { writeJsonHistory } from '../../src/core/history-formats/write-json.ts'
-import { writeShiViz } from '../../src/view-model/scene/shiviz.ts'
+import { formatShiVizLog } from '../../src/view-model/scene/shiviz-export.ts'
 import { loadProtocolFor } from '../../src/content/protocol-registry.ts'
 import corpus from '../../src/runtime/share-link/corpus.json' with { type: 'json' }
 import parcels from '../../src/runtime/share-link/parcels.json' with { type: 'json' }
@@ -117,7 +117,7 @@ async function recorded(id: string): Promise<readonly string[]> {
   const { timeline, plan } = Run.create({ ...scenario, endMs: Math.min(scenario.endMs, 6000) }, protocol)
   timeline.advanceTo(plan.endsAt)
   const history = buildRunHistory(timeline.worldAt(timeline.frontier).operations, protocol)
-  return [writeEdnHistory(history), writeJsonHistory(history, id), writeShiViz({ plan, trace: timeline.trace })]
+  return [writeEdnHistory(history), writeJsonHistory(history, id), formatShiVizLog({ plan, trace: timeline.trace })]
 }
 
 /** In every form that can be read. */

@@ -7,7 +7,7 @@ import { toDisplayCall } from '../core/checkers/history-labels.ts'
 import { toJsonWithEdn } from '../core/checkers/edn-literals.ts'
 import type { WorkloadResult } from '../core/checkers/maelstrom/result.ts'
 import { microsToMs } from '../core/engine/protocol.ts'
-import { callText } from '../view-model/scene/requests.ts'
+import { formatHistoryOp } from '../view-model/scene/format-requests.ts'
 import type { SkippedLines } from '../core/history-formats/jepsen-event.ts'
 import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 import type { Judged } from './check-report.ts'
@@ -209,4 +209,4 @@ function spanOf({ id, when, location = when }: Call, { lines }: ImportedHistory)
 
 /** `read x → 3`, `x = 4`, `append 2 to x (unknown)`. */
 const textOf = (call: Call): string =>
-  `${callText(toDisplayCall(call))}${call.outcome === 'ok' ? '' : ` (${call.outcome})`}`
+  `${formatHistoryOp(toDisplayCall(call))}${call.outcome === 'ok' ? '' : ` (${call.outcome})`}`

@@ -4,8 +4,8 @@ import type { Protocol } from '../core/engine/protocol.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { writeEdnHistory } from '../core/history-formats/write-edn.ts'
 import { writeJsonHistory } from '../core/history-formats/write-json.ts'
-import { bandsOf } from '../view-model/scene/fault-intervals.ts'
-import { writeShiViz } from '../view-model/scene/shiviz.ts'
+import { getFaultBands } from '../view-model/scene/fault-intervals.ts'
+import { formatShiVizLog } from '../view-model/scene/shiviz-export.ts'
 import { getOutcomeColumns, toRunOutcome } from '../runtime/batch/outcome.ts'
 import { computeBatchTotals, type BatchTotals } from '../runtime/batch/totals.ts'
 import { Run } from '../runtime/run.ts'
@@ -245,7 +245,7 @@ type HistoryFormat = (typeof formats)[number]
 /** What the clients of a run asked and were answered, or for ShiViz all that its nodes did. */
 function exported(run: Run, format: HistoryFormat): string {
   const { plan, timeline } = run
-  if (format === 'shiviz') return writeShiViz({ plan, trace: timeline.trace })
-  const history = getExportedHistory(run, bandsOf(run, timeline.frontier))
+  if (format === 'shiviz') return formatShiVizLog({ plan, trace: timeline.trace })
+  const history = getExportedHistory(run, getFaultBands(run, timeline.frontier))
   return format === 'edn' ? writeEdnHistory(history) : writeJsonHistory(history, plan.scenario.id)
 }

@@ -2,9 +2,9 @@ import type { ExpectationResult } from '../core/checkers/expectations.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
 import type { Plan } from '../core/engine/plan.ts'
 import type { TraceEvent } from '../core/engine/trace.ts'
-import { timeText } from '../view-model/scene/display-names.ts'
-import { inItsUnit, narrate } from '../view-model/scene/narrate.ts'
-import { durationText } from '../view-model/scene/units.ts'
+import { formatTime } from '../view-model/scene/display-names.ts'
+import { convertTimeUnits, narrateEvent } from '../view-model/scene/narrate.ts'
+import { formatDuration } from '../view-model/scene/format-duration.ts'
 import type { FinishedRun, VariantCost } from '../runtime/verdicts.ts'
 import type { Report } from './report.ts'
 import type { BatchTotals } from '../runtime/batch/totals.ts'
@@ -15,7 +15,7 @@ import { mark, plural, section } from './table.ts'
 
 /** Exact, unless a second stands for something else. */
 const lengthText = ({ endsAt, protocol }: Plan): string =>
-  protocol.timeUnit === undefined ? `${formatNumber(endsAt / 1000)} ms` : durationText(endsAt, protocol)
+  protocol.timeUnit === undefined ? `${formatNumber(endsAt / 1000)} ms` : formatDuration(endsAt, protocol)
 
 export function storyOf(run: FinishedRun, report: Report): readonly string[] {
   const { scenario } = run.plan
@@ -26,7 +26,7 @@ export function storyOf(run: FinishedRun, report: Report): readonly string[] {
     `${report.protocol}, seed ${report.seed}, ${lengthText(run.plan)}, ${plural(report.events, 'event')}, checksum ${report.checksum}`,
     ...section(
       'Verdicts',
-      run.verdicts.map(({ check, holds, why }) => [mark(holds), check, inItsUnit(why, run.plan)]),
+      run.verdicts.map(({ check, holds, why }) => [mark(holds), check, convertTimeUnits(why, run.plan)]),
     ),
     ...section('Measures', measureRows(report.measures)),
     ...section('Operations', [
@@ -94,8 +94,8 @@ const FINE = 1000
 /** One line for each event: when, and what happened. */
 export function traceLines(trace: readonly TraceEvent[], plan: Plan): readonly string[] {
   const times = trace.map(({ at }) =>
-    plan.protocol.timeUnit === undefined ? `${(at / 1000).toFixed(3)} ms` : timeText(at, plan, FINE),
+    plan.protocol.timeUnit === undefined ? `${(at / 1000).toFixed(3)} ms` : formatTime(at, plan, FINE),
   )
   const width = times.at(-1)?.length ?? 0
-  return trace.map((event, i) => `${times[i]?.padStart(width)}  ${narrate(event, { plan, trace })}`)
+  return trace.map((event, i) => `${times[i]?.padStart(width)}  ${narrateEvent(event, { plan, trace })}`)
 }

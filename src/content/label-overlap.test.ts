@@ -4,11 +4,11 @@ import { loadProtocol } from './protocol-registry.ts'
 import type { World } from '../core/engine/world.ts'
 import { createPlayer, type Player } from '../runtime/player/player.ts'
 import { Run } from '../runtime/run.ts'
-import { isRing } from '../view-model/scene/layout/ring-threshold.ts'
-import { filled } from '../view-model/scene/layout/fit-to-stage.ts'
-import { layoutOf } from '../view-model/scene/layout/layout.ts'
-import { ringLayoutOf } from '../view-model/scene/layout/ring-layout.ts'
-import { clashesOf, stages } from '../view-model/scene/layout/testing/clashes.ts'
+import { usesRingLayout } from '../view-model/scene/layout/ring-threshold.ts'
+import { fitNodesToStage } from '../view-model/scene/layout/fit-to-stage.ts'
+import { layOutSmallCluster } from '../view-model/scene/layout/stage-layout.ts'
+import { layOutLargeCluster } from '../view-model/scene/layout/ring-layout.ts'
+import { findLayoutOverlaps, testStages } from '../view-model/scene/layout/testing/overlaps.ts'
 
 /** Checks the slots reserved for labels at every stop and at the end. Browser tests measure the rendered labels. */
 
@@ -30,12 +30,14 @@ function* visitStops(player: Player): Generator<number> {
 test.each(scenarioIds)('%s: no labels overlap at any stop or screen size', async (id) => {
   const player = await loadPlayer(id)
   const { nodes } = player.run().plan
-  const layOut = isRing(nodes.length) ? ringLayoutOf : layoutOf
+  const layOut = usesRingLayout(nodes.length) ? layOutLargeCluster : layOutSmallCluster
   const partitions = new Map<string, World['sides']>()
   for (const _ of visitStops(player)) partitions.set(JSON.stringify(player.world().sides), player.world().sides)
   const overlaps = [...partitions.values()].flatMap((groups) =>
-    Object.entries(stages).flatMap(([screen, box]) =>
-      clashesOf(layOut(filled(nodes, box), groups, box), nodes).map((overlap) => `${screen}: ${overlap}`),
+    Object.entries(testStages).flatMap(([screen, box]) =>
+      findLayoutOverlaps(layOut(fitNodesToStage(nodes, box), groups, box), nodes).map(
+        (overlap) => `${screen}: ${overlap}`,
+      ),
     ),
   )
   expect(overlaps).toEqual([])

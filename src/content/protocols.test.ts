@@ -10,8 +10,8 @@ import { Timeline } from '../core/engine/timeline.ts'
 import { engineNotes, type TraceEvent } from '../core/engine/trace.ts'
 import { clusterScenario } from './protocols/testing/scenario-builders.ts'
 import { createRandomScenario } from './protocols/testing/random-faults.ts'
-import { knobName } from '../view-model/scene/intervention-labels.ts'
-import { isPlain } from '../view-model/scene/requests.ts'
+import { getKnobName } from '../view-model/scene/intervention-labels.ts'
+import { canSubmitFromForm } from '../view-model/scene/format-requests.ts'
 
 /** Contract tests that run for every protocol. */
 
@@ -23,7 +23,9 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
   })
 
   it('a client sends to the requested server unless it picks servers itself', () => {
-    const clientOps = protocol.operations.filter((operation) => operation.by === 'client' && isPlain(operation))
+    const clientOps = protocol.operations.filter(
+      (operation) => operation.by === 'client' && canSubmitFromForm(operation),
+    )
     const settings = Object.entries(protocol.knobs).flatMap(([name, knob]) =>
       knob.kind === 'choice' ? knob.choices.map((choice) => ({ [name]: choice })) : [],
     )
@@ -42,7 +44,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
   })
 
   it('every knob has a short name that does not list its choices', () => {
-    const knobNames = Object.values(protocol.knobs).map((knob) => ({ knob, name: knobName(knob) }))
+    const knobNames = Object.values(protocol.knobs).map((knob) => ({ knob, name: getKnobName(knob) }))
     const isValidName = ({ knob, name }: (typeof knobNames)[number]) =>
       name !== '' &&
       name.length <= 80 &&

@@ -1,6 +1,6 @@
 import { useId } from 'react'
 import type { Plan } from '../../core/engine/plan.ts'
-import { commas } from '../../view-model/scene/display-names.ts'
+import { joinWithCommas } from '../../view-model/scene/display-names.ts'
 import { getParameterScale, type SweepParameter } from '../../runtime/batch/parameters.ts'
 import { getAxisSettings } from '../../runtime/batch/sweep-grid.ts'
 import type { SweepRange } from '../../runtime/batch/sweep-values.ts'
@@ -97,7 +97,7 @@ function OneDial({ place, plan, dials, turn, onChoose }: OneDialProps) {
           <p className="mt-1 text-13 text-muted">
             {[
               ...getParameterNotes(turn.parameter, plan),
-              strings.playedAt({ values: commas(getAxisSettings(turn).map(formatParameterValue)) }),
+              strings.playedAt({ values: joinWithCommas(getAxisSettings(turn).map(formatParameterValue)) }),
             ].join(' ')}
           </p>
         </>

@@ -1,4 +1,4 @@
-import { commas } from '../../view-model/scene/display-names.ts'
+import { joinWithCommas } from '../../view-model/scene/display-names.ts'
 import { formatCensored } from '../../view-model/narration/parameter-labels.ts'
 import { brokenText, lackText, type SweptPoint } from './points.ts'
 import type { Sweep } from './store.ts'
@@ -27,7 +27,7 @@ export function SweepTable({ sweep, points, caption, isShare }: SweptTableProps)
       </summary>
       {sweep.lines.map(({ title, within }, line) => (
         <table key={title} className="many-table">
-          <caption>{sweep.lines.length > 1 ? commas([caption, within]) : caption}</caption>
+          <caption>{sweep.lines.length > 1 ? joinWithCommas([caption, within]) : caption}</caption>
           <thead>
             <tr>
               {[sweep.across, ...heads].map((head) => (
@@ -59,7 +59,9 @@ function Row({ label, point, isShare }: { label: string; point: SweptPoint; isSh
     <tr>
       <th scope="row">
         {label}
-        {summary && !isShare && <span className="block font-normal text-muted">{commas(withoutNumber(summary))}</span>}
+        {summary && !isShare && (
+          <span className="block font-normal text-muted">{joinWithCommas(withoutNumber(summary))}</span>
+        )}
       </th>
       {summary && !isShare ? (
         figures.map((figure) => (

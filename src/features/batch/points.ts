@@ -1,4 +1,4 @@
-import { commas } from '../../view-model/scene/display-names.ts'
+import { joinWithCommas } from '../../view-model/scene/display-names.ts'
 import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
 import { lowerBoundOf, buildSample, type BatchMetric, type MetricSample } from '../../runtime/batch/sample.ts'
 import { wilsonInterval, summarizeSample, type SampleSummary } from '../../runtime/batch/summary.ts'
@@ -34,7 +34,7 @@ export function pointsOf(
   return sweep.lines.map(({ within }, line) =>
     sweep.ticks.map((tick, step): SweptPoint => {
       const spot = { line, step }
-      const title = sweep.lines.length > 1 ? commas([tick.title, within]) : tick.title
+      const title = sweep.lines.length > 1 ? joinWithCommas([tick.title, within]) : tick.title
       const place = many.series.findIndex((each) => isAt(each.spot, spot))
       const series = many.series[place]
       if (!series)
@@ -84,7 +84,7 @@ export function dotOf(point: SweptPoint, drawn: Drawn): Dot {
       [p25, p75],
     ],
     says: said(
-      commas([
+      joinWithCommas([
         drawn === 'mean' ? strings.mean({ value }) : strings.medianIs({ value }),
         ...(spread.from === value && spread.to === value ? [] : [strings.nineInTen(spread)]),
         ...withoutNumber(summary),

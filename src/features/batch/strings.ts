@@ -4,7 +4,7 @@ import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
 import type { VerdictCounts } from '../../runtime/batch/totals.ts'
 import type { SampleSummary } from '../../runtime/batch/summary.ts'
 import { describeCensored } from '../../view-model/narration/parameter-labels.ts'
-import { commas } from '../../view-model/scene/display-names.ts'
+import { joinWithCommas } from '../../view-model/scene/display-names.ts'
 import { translate } from '../../lib/i18n.ts'
 import { getMetricLabel, formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { strings } from './texts.ts'
@@ -19,7 +19,7 @@ export function countsText({ held, broke, undecided }: VerdictCounts): string {
   const tell = (count: number, inAll: typeof strings.heldInAll, inSome: typeof strings.heldIn) =>
     count === total ? inAll({ all }) : inSome({ number: formatNumber(count), all })
   if (broke === 0 && undecided === 0) return tell(held, strings.heldInAll, strings.heldIn)
-  return commas([
+  return joinWithCommas([
     ...(broke > 0 ? [tell(broke, strings.brokeInAll, strings.brokeIn)] : []),
     ...(undecided > 0 ? [tell(undecided, strings.undecidedInAll, strings.undecidedIn)] : []),
   ])
@@ -27,7 +27,7 @@ export function countsText({ held, broke, undecided }: VerdictCounts): string {
 
 /** `mean 168, 3 runs with nothing to measure`. */
 export const meanText = (summary: SampleSummary): string =>
-  commas([strings.mean({ value: describeCensored(summary.mean) }), ...withoutNumber(summary)])
+  joinWithCommas([strings.mean({ value: describeCensored(summary.mean) }), ...withoutNumber(summary)])
 
 /** Of the runs that have no number, how many and why. */
 export const withoutNumber = ({ notYet, silent }: Pick<SampleSummary, 'notYet' | 'silent'>): readonly string[] => [

@@ -1,7 +1,7 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { commas } from '../../view-model/scene/display-names.ts'
+import { joinWithCommas } from '../../view-model/scene/display-names.ts'
 import { getSweepParameters, getParameterScale, getDefaultSweepValues } from '../../runtime/batch/parameters.ts'
 import {
   buildSweepCell,
@@ -61,7 +61,7 @@ export function sweepOf(plan: Plan, plain: readonly Series[], first: SweepAxis, 
   const cells = lines.flatMap(({ base, settings }, line) =>
     getAxisSettings(first).map((setting, step) => {
       const all = [setting, ...settings]
-      const differs = commas([
+      const differs = joinWithCommas([
         ...(base.differs ? [base.differs] : []),
         ...all.map((each) => describeParameterSetting(each, plan)),
       ])

@@ -4,7 +4,7 @@ import type { IsolationResult } from '../../core/checkers/isolation/result.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
-import { drawingOf } from '../../view-model/scene/statechart/layout.ts'
+import { layOutStatechart } from '../../view-model/scene/statechart/layout.ts'
 import { ChartPicture } from '../statechart/ChartPicture.tsx'
 import { type Choosing, CallRows } from './Why.tsx'
 import type { Case } from './store.ts'
@@ -99,8 +99,8 @@ const mostNodes = 8
 function Cycle({ cycle }: { cycle: readonly TxnDependency[] }) {
   const drawing = useMemo(
     () =>
-      drawingOf({
-        states: cycle.map(({ from }) => ({ id: from, name: from, parent: null, inside: [] })),
+      layOutStatechart({
+        states: cycle.map(({ from }) => ({ id: from, name: from, parent: null, children: [] })),
         transitions: cycle.map((edge, id) => ({
           id,
           from: edge.from,

@@ -12,7 +12,7 @@ import { Why, WorkloadEvidence } from './Why.tsx'
 import { assumedText, headline, initialText, isIsolation, sentence, processText, spanText } from './strings.ts'
 import { type Call, modelNames, type InitialValue } from '../../core/checkers/history.ts'
 import { parseInitialValue } from '../../core/history-formats/json-values.ts'
-import { callText } from '../../view-model/scene/requests.ts'
+import { formatHistoryOp } from '../../view-model/scene/format-requests.ts'
 
 interface CaseViewProps {
   readonly shown: Case
@@ -144,7 +144,7 @@ function CallDetail({ call, shown }: { call: Call; shown: Case }) {
       <p className="flex flex-wrap items-baseline gap-x-4">
         <span className="font-mono text-18 font-semibold">
           {call.does === 'txn' && `${call.id}: `}
-          {callText(call)}
+          {formatHistoryOp(call)}
         </span>
         <span className="text-14 text-muted">
           {processText(call.process)} · {spanText(call, shown)} · {outcomes[call.outcome]()}

@@ -1,6 +1,6 @@
 import type { LinearizabilityResult, LinearizabilityViolation } from '../../core/checkers/linearizability/result.ts'
 import type { WorkloadResult } from '../../core/checkers/maelstrom/result.ts'
-import { callText } from '../../view-model/scene/requests.ts'
+import { formatHistoryOp } from '../../view-model/scene/format-requests.ts'
 import { Octagon, Icon } from '../../ui/components/Icon.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import type { Case } from './store.ts'
@@ -69,7 +69,7 @@ export const CallRows = ({ ids, shown, culprit, calls, selected, onSelect }: Cal
       .flatMap((id) => calls.get(id) ?? [])
       .map((call) => {
         const isCulprit = call.id === culprit
-        const text = callText(call)
+        const text = formatHistoryOp(call)
         return (
           <li key={call.id}>
             <button
@@ -142,7 +142,7 @@ const Order = ({ calls, selected, onSelect, ...all }: OrderProps) => (
                 onClick={() => onSelect(call.id)}
                 className="min-h-11 min-w-11 rounded-cell border-[1.5px] border-committed bg-committed-soft px-2 font-mono text-13 font-semibold aria-pressed:outline-2 aria-pressed:outline-ink"
               >
-                {callText(call)}
+                {formatHistoryOp(call)}
               </button>
             </li>
           ))}

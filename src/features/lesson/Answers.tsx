@@ -1,5 +1,5 @@
 import type { StopAnswer } from '../../runtime/player/session.ts'
-import { timeText } from '../../view-model/scene/display-names.ts'
+import { formatTime } from '../../view-model/scene/display-names.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
 import { GlossaryText } from './glossary/GlossaryText.tsx'
@@ -28,7 +28,7 @@ export function Answers({ options, onAnswer }: AnswersProps) {
         ))}
       </ol>
       <p className="answers-foot">
-        <span className="answers-when">{strings.stopped({ time: timeText(at, player.run().plan) })}</span>
+        <span className="answers-when">{strings.stopped({ time: formatTime(at, player.run().plan) })}</span>
         <Terms of={options} />
         <Button look="link" onClick={() => onAnswer('skip')}>
           {strings.justShowMe()}

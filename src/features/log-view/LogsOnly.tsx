@@ -1,7 +1,7 @@
 import { useRef, useState, type CSSProperties, useLayoutEffect, type RefObject } from 'react'
 import { logOrders, type LogOrder } from '../../core/engine/scenario.ts'
-import { nameOf, timeText } from '../../view-model/scene/display-names.ts'
-import { lineText, logBookOf } from '../../view-model/scene/logs/merged-log.ts'
+import { getNodeName, formatTime } from '../../view-model/scene/display-names.ts'
+import { formatLogLine, getMergedLog } from '../../view-model/scene/logs/merged-log.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
@@ -77,24 +77,25 @@ export function LogsOnly({ by, onSort, onClose }: LogsProps) {
   )
 }
 
-const linesOf = (player: Player, by: LogOrder) => logBookOf(player.run().timeline).linesAt(player.getState().moment, by)
+const linesOf = (player: Player, by: LogOrder) =>
+  getMergedLog(player.run().timeline).linesAt(player.getState().moment, by)
 
 function linesAt(player: Player, by: LogOrder, picked: number | undefined) {
   const { timeline, plan } = player.run()
-  const book = logBookOf(timeline)
+  const book = getMergedLog(timeline)
   const lines = linesOf(player, by).slice(-MOST)
   const chosen = lines.find(({ id }) => id === picked)?.id
-  const standsTo = chosen === undefined ? undefined : book.around(chosen)
+  const standsTo = chosen === undefined ? undefined : book.relationTo(chosen)
   const servers = plan.nodes.filter(({ client }) => !client).map(({ id }) => id)
   return lines.map((line) => {
     const { id, node, wall } = line
     return {
       id,
       server: servers.indexOf(node),
-      name: nameOf(plan, node),
+      name: getNodeName(plan, node),
       // A clock shows as much as was asked of it, and servers ask for milliseconds.
-      time: timeText(wall, { ...plan, pace: 1 }),
-      words: lineText(line, { plan, trace: timeline.trace }),
+      time: formatTime(wall, { ...plan, pace: 1 }),
+      words: formatLogLine(line, { plan, trace: timeline.trace }),
       ...(standsTo && id !== chosen && { stands: standsTo(id) }),
     }
   })

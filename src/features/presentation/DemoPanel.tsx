@@ -1,5 +1,5 @@
 import { translate } from '../../lib/i18n.ts'
-import { timeText } from '../../view-model/scene/display-names.ts'
+import { formatTime } from '../../view-model/scene/display-names.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { usePlayer, usePlayerState, useView, useWorkspace } from '../../ui/state/usePlayer.ts'
@@ -44,7 +44,7 @@ export function DemoPanel() {
 }
 
 function Here() {
-  const time = useView((player) => timeText(player.getState().at, player.run().plan))
+  const time = useView((player) => formatTime(player.getState().at, player.run().plan))
   return <span className="text-14 text-muted tabular-nums">{strings.at({ time })}</span>
 }
 

@@ -9,7 +9,7 @@ import { LectureQrCode } from './LectureQrCode.tsx'
 import { leaveCode, useCoded } from '../share/qr-state.ts'
 import { strings } from './strings.ts'
 import './qr.css'
-import { timeText } from '../../view-model/scene/display-names.ts'
+import { formatTime } from '../../view-model/scene/display-names.ts'
 import { translate } from '../../lib/i18n.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { useLink } from '../share/useLink.ts'
@@ -87,7 +87,7 @@ function OfRun({ work, children }: { work: Workspace; children: ReactNode }) {
       ways={<Ways work={work} onChoose={setShorter} />}
       facts={
         <>
-          <p className="text-20">{strings.pausedAt({ time: timeText(shown.player.getState().at, plan) })}</p>
+          <p className="text-20">{strings.pausedAt({ time: formatTime(shown.player.getState().at, plan) })}</p>
           <output aria-label={strings.checksum()} className="qr-checksum">
             {peekChecksum(timeline)}
           </output>

@@ -2,8 +2,8 @@ import { writeEdnHistory } from '../../core/history-formats/write-edn.ts'
 import { writeJsonHistory } from '../../core/history-formats/write-json.ts'
 import type { Run } from '../../runtime/run.ts'
 import { getExportedHistory } from '../../runtime/verdicts.ts'
-import { bandsOf } from '../../view-model/scene/fault-intervals.ts'
-import { writeShiViz } from '../../view-model/scene/shiviz.ts'
+import { getFaultBands } from '../../view-model/scene/fault-intervals.ts'
+import { formatShiVizLog } from '../../view-model/scene/shiviz-export.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
@@ -39,11 +39,11 @@ const formats: readonly Format[] = [
     purpose: strings.forShiViz,
     ending: 'shiviz.log',
     type: 'text/plain',
-    write: ({ plan, timeline: { trace } }) => writeShiViz({ plan, trace }),
+    write: ({ plan, timeline: { trace } }) => formatShiVizLog({ plan, trace }),
   },
 ]
 
-const historyAtEnd = (run: Run) => getExportedHistory(run, bandsOf(run, run.timeline.frontier))
+const historyAtEnd = (run: Run) => getExportedHistory(run, getFaultBands(run, run.timeline.frontier))
 
 /** What the clients of the shown run ask and are answered until its end, in the formats of other tools. */
 export function SaveHistory() {

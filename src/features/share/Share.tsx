@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { timeText } from '../../view-model/scene/display-names.ts'
+import { formatTime } from '../../view-model/scene/display-names.ts'
 import { translate } from '../../lib/i18n.ts'
 import { EmbedThis } from './embed/EmbedThis.tsx'
 import { Button } from '../../ui/components/Button.tsx'
@@ -34,7 +34,7 @@ export function Share() {
   return (
     <Panel title={strings.share()} onClose={() => close(null)}>
       {lecture && isPart(work) && <WholeLecture lecture={lecture} />}
-      <Section title={strings.pausedAt({ time: timeText(at, plan) })}>
+      <Section title={strings.pausedAt({ time: formatTime(at, plan) })}>
         {made && 'link' in made && <LinkBox link={made.link} title={translate(plan.scenario.title)} />}
         {made && 'problem' in made && <p className="text-14">{made.problem}</p>}
         <p className="mt-4 text-14">

@@ -1,15 +1,25 @@
 import { memo, type CSSProperties } from 'react'
-import { linesOf, wordOf, wrap, type Arrow } from '../../view-model/scene/statechart/arrows.ts'
-import { pathOf, type Point } from '../../view-model/scene/statechart/geometry.ts'
-import { sizes, type DrawnArrow, type DrawnState, type Drawing } from '../../view-model/scene/statechart/layout.ts'
-import { strings as machineSays } from '../../view-model/scene/statechart/texts.ts'
+import {
+  getArrowLabelLines,
+  getTransitionLabel,
+  wrapWords,
+  type TransitionArrow,
+} from '../../view-model/scene/statechart/transition-arrows.ts'
+import { toRoundedSvgPath, type ChartPoint } from '../../view-model/scene/statechart/geometry.ts'
+import {
+  statechartSizes,
+  type PlacedArrow,
+  type PlacedState,
+  type StatechartLayout,
+} from '../../view-model/scene/statechart/layout.ts'
+import { strings as machineSays } from '../../view-model/scene/statechart/strings.ts'
 import type { Look } from './look.ts'
 import './statechart.css'
 import { strings } from './texts.ts'
 
 interface ChartPictureProps extends Partial<Pick<Look, 'kind' | 'up' | 'inside'>> {
   readonly label: string
-  readonly drawing: Drawing
+  readonly drawing: StatechartLayout
   /** The ids of the transitions that were just taken. */
   readonly taken?: readonly number[]
 }
@@ -37,7 +47,7 @@ export function ChartPicture(props: ChartPictureProps) {
             drawn={drawn}
             being={inside.includes(drawn.state.id) ? up : undefined}
             innermost={inside[0] === drawn.state.id}
-            taken={takenOf(drawn.again, taken)}
+            taken={takenOf(drawn.selfArrows, taken)}
           />
         ))}
         {arrows.map(({ drawn, just }) => (
@@ -45,7 +55,7 @@ export function ChartPicture(props: ChartPictureProps) {
         ))}
         {/* Words lie above all lines. */}
         {arrows.map(({ drawn, just }) => (
-          <ArrowWords key={drawn.arrow.id} drawn={drawn} taken={just} longest={drawing.longest} />
+          <ArrowWords key={drawn.arrow.id} drawn={drawn} taken={just} longest={drawing.maxChars} />
         ))}
       </svg>
     </section>
@@ -53,16 +63,20 @@ export function ChartPicture(props: ChartPictureProps) {
 }
 
 /** The last of these transitions that was taken. */
-const takenOf = (arrows: readonly Arrow[], taken: readonly number[]): number | undefined =>
+const takenOf = (arrows: readonly TransitionArrow[], taken: readonly number[]): number | undefined =>
   taken.findLast((id) => arrows.some(({ transitions }) => transitions.some((one) => one.id === id)))
 
-const Marks = memo(function Marks({ drawing: { dots, anywhere } }: { drawing: Drawing }) {
+const Marks = memo(function Marks({
+  drawing: { initialDots: dots, anyStates: anywhere },
+}: {
+  drawing: StatechartLayout
+}) {
   return (
     <>
       {dots.map(({ id, x, y, points }) => (
         <g key={id} className="statechart-begin">
-          <circle cx={x} cy={y} r={sizes.dot / 2} />
-          <path className="statechart-line" d={pathOf(points)} />
+          <circle cx={x} cy={y} r={statechartSizes.dot / 2} />
+          <path className="statechart-line" d={toRoundedSvgPath(points)} />
           <path className="statechart-head" d={headOf(points)} />
         </g>
       ))}
@@ -70,7 +84,7 @@ const Marks = memo(function Marks({ drawing: { dots, anywhere } }: { drawing: Dr
         <g key={id} className="statechart-anywhere">
           <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={height / 2} />
           <text x={x} y={y + 4}>
-            {machineSays.anywhere()}
+            {machineSays.anyState()}
           </text>
         </g>
       ))}
@@ -79,7 +93,7 @@ const Marks = memo(function Marks({ drawing: { dots, anywhere } }: { drawing: Dr
 })
 
 interface StateProps {
-  readonly drawn: DrawnState
+  readonly drawn: PlacedState
   readonly being: Look['up'] | undefined
   readonly innermost: boolean
   readonly taken: number | undefined
@@ -88,10 +102,10 @@ interface StateProps {
 const nowText = { up: strings.now, paused: strings.nowPaused, down: strings.whenStarted } as const
 
 const State = memo(function State({ drawn, being, innermost, taken }: StateProps) {
-  const { state, again, x, y, width, height } = drawn
+  const { state, selfArrows: again, x, y, width, height } = drawn
   const left = x - width / 2
   const top = y - height / 2
-  const isOuter = state.inside.length > 0
+  const isOuter = state.children.length > 0
   return (
     <g className="statechart-state" data-being={being} data-innermost={innermost} data-outer={isOuter}>
       <rect x={left} y={top} width={width} height={height} rx={10} />
@@ -113,9 +127,14 @@ const State = memo(function State({ drawn, being, innermost, taken }: StateProps
             className="statechart-words"
             data-taken={transition.id === taken}
             x={x}
-            y={top + (isOuter ? sizes.title : sizes.name) + place * sizes.line + 6}
+            y={
+              top +
+              (isOuter ? statechartSizes.titleHeight : statechartSizes.stateHeight) +
+              place * statechartSizes.lineHeight +
+              6
+            }
           >
-            ↻ {wordOf(transition)}
+            ↻ {getTransitionLabel(transition)}
           </text>
         )),
       )}
@@ -124,14 +143,14 @@ const State = memo(function State({ drawn, being, innermost, taken }: StateProps
 })
 
 interface ArrowProps {
-  readonly drawn: DrawnArrow
+  readonly drawn: PlacedArrow
   readonly taken: number | undefined
 }
 
 const ArrowLine = memo(function ArrowLine({ drawn: { points }, taken }: ArrowProps) {
   return (
     <g className="statechart-arrow" data-taken={taken !== undefined}>
-      <path className="statechart-line" d={pathOf(points)} />
+      <path className="statechart-line" d={toRoundedSvgPath(points)} />
       <path className="statechart-head" d={headOf(points)} />
     </g>
   )
@@ -142,12 +161,12 @@ type ArrowWordsProps = ArrowProps & { readonly longest: number }
 const ArrowWords = memo(function ArrowWords({ drawn, taken, longest }: ArrowWordsProps) {
   const { arrow, label } = drawn
   const just = arrow.transitions.find(({ id }) => id === taken)
-  const lines = just ? wrap(wordOf(just), longest) : linesOf(arrow, longest)
-  const top = label.y - (lines.length * sizes.line) / 2 + 11
+  const lines = just ? wrapWords(getTransitionLabel(just), longest) : getArrowLabelLines(arrow, longest)
+  const top = label.y - (lines.length * statechartSizes.lineHeight) / 2 + 11
   return (
     <text className="statechart-words statechart-along" data-taken={just !== undefined}>
       {lines.map((line, place) => (
-        <tspan key={line} x={label.x} y={top + place * sizes.line}>
+        <tspan key={line} x={label.x} y={top + place * statechartSizes.lineHeight}>
           {line}
         </tspan>
       ))}
@@ -158,7 +177,7 @@ const ArrowWords = memo(function ArrowWords({ drawn, taken, longest }: ArrowWord
 const HEAD = 8
 
 /** A triangle at the end of a line. */
-function headOf(points: readonly Point[]): string {
+function headOf(points: readonly ChartPoint[]): string {
   const tip = points.at(-1)
   const before = points.at(-2)
   if (!tip || !before) return ''

@@ -1,21 +1,26 @@
 import { useMemo } from 'react'
-import { drawingOf } from '../../view-model/scene/statechart/layout.ts'
+import { layOutStatechart } from '../../view-model/scene/statechart/layout.ts'
 import { usePlayer, useView } from '../../ui/state/usePlayer.ts'
 import { lookAt, type Look, type Taken, type RunningTimer } from './look.ts'
 import { ChartPicture } from './ChartPicture.tsx'
 import { strings } from './texts.ts'
-import { strings as machineSays } from '../../view-model/scene/statechart/texts.ts'
-import { commas } from '../../view-model/scene/display-names.ts'
-import { isMove } from '../../view-model/scene/statechart/handled.ts'
-import { chartOf, conditionText, type Chart, type ChartTransition } from '../../view-model/scene/statechart/chart.ts'
+import { strings as machineSays } from '../../view-model/scene/statechart/strings.ts'
+import { joinWithCommas } from '../../view-model/scene/display-names.ts'
+import { exitsState } from '../../view-model/scene/statechart/handled-events.ts'
+import {
+  buildStatechartModel,
+  formatTransitionTrigger,
+  type StatechartModel,
+  type StatechartTransition,
+} from '../../view-model/scene/statechart/statechart-model.ts'
 
 /** A node's machine as its definition has it, and where in it the node is. */
 export function NodeChart({ node }: { node: string }) {
   const look = useView((player) => lookAt(player, node))
   const { roles } = usePlayer().run().plan.protocol
   const machine = look && roles[look.role]?.machine
-  const chart = useMemo(() => machine && chartOf(machine), [machine])
-  const drawing = useMemo(() => chart && drawingOf(chart), [chart])
+  const chart = useMemo(() => machine && buildStatechartModel(machine), [machine])
+  const drawing = useMemo(() => chart && layOutStatechart(chart), [chart])
   if (!look || !chart || !drawing) return null
   const { up, change, last } = look
   const taken = up === 'down' ? [] : [...(change?.transitions ?? []), ...(last?.transitions ?? [])]
@@ -36,7 +41,7 @@ export function NodeTimers({ node }: { node: string }) {
 }
 
 /** Where the node is, how it came there, and what it made of its last event. */
-function Present({ look, chart }: { look: Look; chart: Chart }) {
+function Present({ look, chart }: { look: Look; chart: StatechartModel }) {
   const { up, last, change } = look
   const isNew = last !== undefined && last.at === change?.at && last.event === change.event
   return (
@@ -50,7 +55,7 @@ function Present({ look, chart }: { look: Look; chart: Chart }) {
   )
 }
 
-function whereText({ name: node, up, inside, change }: Look, chart: Chart): string {
+function whereText({ name: node, up, inside, change }: Look, chart: StatechartModel): string {
   const state = stateName(chart, inside)
   if (up === 'down') return strings.isDown({ node, state })
   if (!change) return up === 'paused' ? strings.isInPaused({ node, state }) : strings.isIn({ node, state })
@@ -98,14 +103,14 @@ function Timers({ timers, paused }: { timers: readonly RunningTimer[]; paused: b
 
 interface TransitionListProps {
   readonly look: Look
-  readonly chart: Chart
+  readonly chart: StatechartModel
   readonly taken: readonly number[]
 }
 
 /** The whole picture as text: every state with everything that leads on from it. */
 function TransitionList({ look, chart, taken }: TransitionListProps) {
   const now = look.up === 'down' ? [] : look.inside
-  const anywhere = { id: null, name: machineSays.anywhere(), parent: null }
+  const anywhere = { id: null, name: machineSays.anyState(), parent: null }
   const rows = [...chart.states, anywhere].map((state) => ({
     ...state,
     own: chart.transitions.filter(({ from }) => from === state.id),
@@ -155,15 +160,15 @@ function Emphasised({ text }: { text: string }) {
 }
 
 /** `candidate, dry run`: from the outside in. */
-const stateName = (chart: Chart, inside: readonly string[]): string =>
-  commas(inside.toReversed().map((id) => nameIn(chart, id)))
+const stateName = (chart: StatechartModel, inside: readonly string[]): string =>
+  joinWithCommas(inside.toReversed().map((id) => nameIn(chart, id)))
 
-const nameIn = (chart: Chart, id: string): string => chart.states.find((state) => state.id === id)?.name ?? id
+const nameIn = (chart: StatechartModel, id: string): string => chart.states.find((state) => state.id === id)?.name ?? id
 
 /** `detect timeout [is automatic]: to dry run`. */
-function transitionText(chart: Chart, transition: ChartTransition): string {
+function transitionText(chart: StatechartModel, transition: StatechartTransition): string {
   const { from, to, edge } = transition
-  const what = conditionText(transition)
-  if (to === null || !isMove(edge)) return strings.whatStays({ what })
+  const what = formatTransitionTrigger(transition)
+  if (to === null || !exitsState(edge)) return strings.whatStays({ what })
   return to === from ? strings.whatBeginsAnew({ what }) : strings.whatLeadsTo({ what, state: nameIn(chart, to) })
 }

@@ -1,7 +1,12 @@
-import { nameOf, timeText, timerText } from '../../view-model/scene/display-names.ts'
-import { chartOf, enclosing, transitionOf, type Chart } from '../../view-model/scene/statechart/chart.ts'
-import { type Handled, presentOf } from '../../view-model/scene/statechart/handled.ts'
-import { durationText } from '../../view-model/scene/units.ts'
+import { getNodeName, formatTime, camelCaseToWords } from '../../view-model/scene/display-names.ts'
+import {
+  buildStatechartModel,
+  getStateAndAncestors,
+  findChartTransition,
+  type StatechartModel,
+} from '../../view-model/scene/statechart/statechart-model.ts'
+import { type HandledEvent, getRecentHandledEvents } from '../../view-model/scene/statechart/handled-events.ts'
+import { formatDuration } from '../../view-model/scene/format-duration.ts'
 import type { View, NodeId } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import type { NodeView } from '../../core/engine/world.ts'
@@ -47,40 +52,42 @@ export function lookAt(player: Player, chosen: NodeId | undefined): Look | undef
   if (!machine) return undefined
   const { state: now } = view
   const { at, moment } = player.getState()
-  const chart = chartOf(machine)
-  const { last, change } = presentOf(timeline, moment, now.id, machine)
+  const chart = buildStatechartModel(machine)
+  const { last, change } = getRecentHandledEvents(timeline, moment, now.id, machine)
   return {
     node: now.id,
-    name: nameOf(plan, now.id),
+    name: getNodeName(plan, now.id),
     role: now.role,
     up: now.up,
     kind: plan.protocol.view(now).kind,
-    inside: enclosing(chart, now.leaf.id),
+    inside: getStateAndAncestors(chart, now.leaf.id),
     last: last && takenOf(last, chart, plan),
     change: change && takenOf(change, chart, plan),
     timers: now.up === 'down' ? [] : view.timers.map((timer) => timerAt(timer, at, plan)),
   }
 }
 
-function takenOf({ event, type, edges, asked }: Handled, chart: Chart, plan: Plan): Taken {
+function takenOf({ event, type, edges, guards: asked }: HandledEvent, chart: StatechartModel, plan: Plan): Taken {
   return {
-    at: timeText(event.at, plan),
+    at: formatTime(event.at, plan),
     event:
       event.kind === 'deliver'
-        ? strings.eventFrom({ event: timerText(type), node: nameOf(plan, event.birth.from) })
-        : timerText(type),
-    transitions: edges.flatMap((edge) => transitionOf(chart, edge)?.id ?? []),
+        ? strings.eventFrom({ event: camelCaseToWords(type), node: getNodeName(plan, event.birth.from) })
+        : camelCaseToWords(type),
+    transitions: edges.flatMap((edge) => findChartTransition(chart, edge)?.id ?? []),
     asked: asked
-      .filter(({ guard, held }, i) => !asked.slice(0, i).some((one) => one.guard === guard && one.held === held))
-      .map(({ guard, held }) => ({ guard: timerText(guard), held })),
+      .filter(
+        ({ guard, passed: held }, i) => !asked.slice(0, i).some((one) => one.guard === guard && one.passed === held),
+      )
+      .map(({ guard, passed: held }) => ({ guard: camelCaseToWords(guard), held })),
   }
 }
 
 function timerAt({ name, startedAt, dueAt }: NodeView['timers'][number], at: number, { protocol }: Plan): RunningTimer {
   const left = Math.max(0, dueAt - at)
   return {
-    name: timerText(name),
-    left: durationText(left, protocol),
+    name: camelCaseToWords(name),
+    left: formatDuration(left, protocol),
     share: Math.round((100 * left) / Math.max(1, dueAt - startedAt)),
   }
 }

@@ -7,7 +7,7 @@ import { useDrafts, editStop, retellOrSay } from './store.ts'
 import { StopForm } from './StopForm.tsx'
 import { exchange, listStops, type Listed } from './stops.ts'
 import { strings } from './strings.ts'
-import { timeText } from '../../view-model/scene/display-names.ts'
+import { formatTime } from '../../view-model/scene/display-names.ts'
 import { translate } from '../../lib/i18n.ts'
 import { microsToMs } from '../../core/engine/protocol.ts'
 import { goToStop } from './go-to-stop.ts'
@@ -114,7 +114,7 @@ function StopRow({ listed, number, isAlone, draft, onEarlier, onLater }: StopRow
   const { plan } = player.run()
   const { index, stop, moment } = listed
   const facts = [
-    moment ? strings.at({ time: timeText(moment.at, plan) }) : strings.never(),
+    moment ? strings.at({ time: formatTime(moment.at, plan) }) : strings.never(),
     ...(stop.ask === undefined ? [] : [strings.asks()]),
     ...(stop.note === undefined ? [] : [strings.hasNote()]),
     ...(typeof stop.when === 'number' ? [] : [strings.follows()]),
@@ -124,7 +124,7 @@ function StopRow({ listed, number, isAlone, draft, onEarlier, onLater }: StopRow
   const move = () => {
     const { at } = player.getState()
     const moved = stops().with(index, { ...sure, when: microsToMs(at) })
-    retellOrSay(player, { stops: moved }, strings.moved({ time: timeText(at, plan) }))
+    retellOrSay(player, { stops: moved }, strings.moved({ time: formatTime(at, plan) }))
   }
   const remove = () => retellOrSay(player, { stops: stops().toSpliced(index, 1) }, strings.deleted())
   const confirm = () => retellOrSay(player, { stops: stops().with(index, sure) }, strings.confirmed())

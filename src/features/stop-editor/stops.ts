@@ -4,8 +4,8 @@ import { getStopKey, locateStops, getStopsForExport } from '../../runtime/player
 import type { Run } from '../../runtime/run.ts'
 import { keysOf } from '../../ui/components/react-keys.ts'
 import { microsToMs } from '../../core/engine/protocol.ts'
-import { timeText } from '../../view-model/scene/display-names.ts'
-import { narrate } from '../../view-model/scene/narrate.ts'
+import { formatTime } from '../../view-model/scene/display-names.ts'
+import { narrateEvent } from '../../view-model/scene/narrate.ts'
 
 export interface Listed {
   /** By what it says, wherever it stands. */
@@ -54,12 +54,12 @@ export function placesAt(run: Run, moment: Moment): readonly [StopPlace, ...(rea
   const { timeline, plan } = run
   const story = { plan, trace: timeline.trace }
   const past = timeline.trace.slice(0, timeline.traceCount(moment))
-  const time = timeText(moment.at, plan)
+  const time = formatTime(moment.at, plan)
   const tied = past.flatMap((event, id): readonly StopPlace[] => {
     if (event.kind !== 'note' || event.at !== moment.at) return []
     const { note } = event
     const nth = past.filter((each, i) => i <= id && each.kind === 'note' && each.note === note).length
-    return [{ when: nth === 1 ? { note } : { note, nth }, time, event: narrate(event, story) }]
+    return [{ when: nth === 1 ? { note } : { note, nth }, time, event: narrateEvent(event, story) }]
   })
   return [{ when: microsToMs(moment.at), time }, ...tied]
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Plan } from '../../core/engine/plan.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
-import { forPeople } from '../../view-model/scene/narrate.ts'
+import { humanizeText } from '../../view-model/scene/narrate.ts'
 import type { GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -23,7 +23,7 @@ export function ShownRun({ rung, judging: { trials, story } }: { rung: Challenge
   return (
     <p className="my-1 border-s-4 border-ink ps-2 leading-snug">
       <strong>{run}</strong> {trial.holds === null && `${strings.isUndecided()} `}
-      {trial.holds || why === undefined ? strings.keptAll() : translate(forPeople(why, plan))}
+      {trial.holds || why === undefined ? strings.keptAll() : translate(humanizeText(why, plan))}
       {trial.violation && (
         <button
           type="button"

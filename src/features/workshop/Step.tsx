@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { thingAt } from '../../ui/stage/input/hit-test.ts'
 import type { Plan } from '../../core/engine/plan.ts'
-import { listOf, nameOf, timeText } from '../../view-model/scene/display-names.ts'
+import { formatList, getNodeName, formatTime } from '../../view-model/scene/display-names.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useView } from '../../ui/state/usePlayer.ts'
@@ -60,22 +60,22 @@ function stepOf(player: Player) {
   const parts = [...alike.values()].flatMap((same) =>
     same.slice(0, 1).map(({ line }) => ({ line, text: textOf(same, plan) })),
   )
-  return { time: timeText(first.event.at, plan), parts }
+  return { time: formatTime(first.event.at, plan), parts }
 }
 
 /** Of deeds that differ at most in whom they send to. */
 function textOf(same: readonly Deed[], plan: Plan): string {
   const event = same[0]?.event
   if (!event || event.kind === 'script') return ''
-  const node = nameOf(plan, event.node)
+  const node = getNodeName(plan, event.node)
   if (event.kind === 'start') return strings.starts({ node })
   if (event.kind === 'timer') return strings.timeFor({ node, name: event.name })
   if (event.kind === 'deliver') {
-    return strings.hears({ node, name: nameOfMessage(event.message), from: nameOf(plan, event.birth.from) })
+    return strings.hears({ node, name: nameOfMessage(event.message), from: getNodeName(plan, event.birth.from) })
   }
   if (event.kind !== 'send') return strings.dies({ node })
-  const receivers = same.flatMap((deed) => (deed.event.kind === 'send' ? nameOf(plan, deed.event.birth.to) : []))
-  const to = listOf([...new Set(receivers)])
+  const receivers = same.flatMap((deed) => (deed.event.kind === 'send' ? getNodeName(plan, deed.event.birth.to) : []))
+  const to = formatList([...new Set(receivers)])
   const { type } = event.message
   if (type === 'response') return strings.answers({ node, to })
   return type === 'redirect' ? strings.refuses({ node, to }) : strings.sends({ node, name: type, to })

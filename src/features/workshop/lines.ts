@@ -2,7 +2,7 @@ import type { Message, ProgramSource } from '../../core/engine/protocol.ts'
 import { getHandlerLine, getProgramCrashes } from '../../core/engine/user-program.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
-import { isSameBirth } from '../../view-model/scene/packets.ts'
+import { isSameMessageId } from '../../view-model/scene/packet-model.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { FailureStep } from '../../view-model/narration/workshop/failure-report.ts'
 import { callStarts } from './editor/lint.ts'
@@ -90,7 +90,7 @@ export function nextAt(run: Run, line: number, after: Moment): Moment | undefine
 }
 
 /** The copy of a message was sent with its original. */
-const isOf = (one: MessageId, other: MessageId): boolean => isSameBirth({ ...one, copy: 0 }, { ...other, copy: 0 })
+const isOf = (one: MessageId, other: MessageId): boolean => isSameMessageId({ ...one, copy: 0 }, { ...other, copy: 0 })
 
 /** Undefined for what a client has sent. */
 export const senderOf = (run: Run, birth: MessageId): Deed | undefined =>

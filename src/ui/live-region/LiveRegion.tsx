@@ -3,16 +3,16 @@ import type { Stop } from '../../core/engine/scenario.ts'
 import type { TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { getCues } from '../../runtime/player/pace.ts'
-import { timeText, nameOf } from '../../view-model/scene/display-names.ts'
-import { isTold, narrate, sentence } from '../../view-model/scene/narrate.ts'
+import { formatTime, getNodeName } from '../../view-model/scene/display-names.ts'
+import { isCaptionWorthy, narrateEvent, toSentence } from '../../view-model/scene/narrate.ts'
 import { translate } from '../../lib/i18n.ts'
 import { getCaption, getRecentNarratedEvents } from '../../view-model/narration/caption.ts'
 import { usePlayer } from '../state/usePlayer.ts'
 import { getRunStatus, type DisplayVerdict } from '../../view-model/narration/run-status.ts'
 import { strings } from './strings.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
-import { faceOf } from '../../view-model/scene/node-face.ts'
-import { roleText } from '../../view-model/scene/nodes.ts'
+import { getNodeView } from '../../view-model/scene/protocol-view-cache.ts'
+import { formatRole } from '../../view-model/scene/node-model.ts'
 
 const DIGEST_EVERY_MS = 1000
 const MOST_SENTENCES = 3
@@ -79,7 +79,7 @@ function placeText(player: Player): string {
   const [last] = getCues(run.plan).length > 0 || tone === 'broken' ? [] : getRecentNarratedEvents(run, moment, 1)
   const isOver = last !== undefined && last.at < at
   return strings[isOver ? 'placeAfter' : 'place']({
-    time: timeText(at, run.plan),
+    time: formatTime(at, run.plan),
     caption: over === '' ? text : strings.brokenPlace({ over, text }),
   })
 }
@@ -88,8 +88,8 @@ function newsBetween(player: Player, from: number, to: number, isDigest: boolean
   const { timeline, plan } = player.run()
   const news = timeline.trace.slice(from, to)
   const say = (event: TraceEvent): string =>
-    event.kind === 'state' ? turnText(event, timeline) : narrate(event, { plan, trace: timeline.trace })
-  const worth = (): readonly TraceEvent[] => news.filter(isTold)
+    event.kind === 'state' ? turnText(event, timeline) : narrateEvent(event, { plan, trace: timeline.trace })
+  const worth = (): readonly TraceEvent[] => news.filter(isCaptionWorthy)
   if (isDigest) return worth().slice(-MOST_SENTENCES).map(say).join(' ')
   const said =
     news.length > MOST_EVENTS
@@ -120,9 +120,9 @@ export function turnText({ node, step }: TraceEventOf<'state'>, timeline: Timeli
   const { plan } = timeline
   const labelAfter = (steps: number): string => {
     const found = timeline.worldAt(timeline.momentOfStep(steps)).nodes.find(({ state: now }) => now.id === node)
-    return found && !found.client ? roleText(faceOf(plan.protocol, found.state)) : ''
+    return found && !found.client ? formatRole(getNodeView(plan.protocol, found.state)) : ''
   }
   const before = labelAfter(step - 1)
   const label = labelAfter(step)
-  return label === before ? '' : sentence(strings.turns({ node: nameOf(plan, node), label }))
+  return label === before ? '' : toSentence(strings.turns({ node: getNodeName(plan, node), label }))
 }

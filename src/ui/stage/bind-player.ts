@@ -41,7 +41,7 @@ export function follow(svg: SVGSVGElement, player: Player, fail: (error: unknown
     svg.toggleAttribute('data-resting', !isPlaying)
     drawing.draw({
       ...shownOf(player.run(), moment, at),
-      endangered: dangers.now(),
+      risks: dangers.now(),
       hidden: getHiddenNodes(player).nodes,
       picture: glimpse.now(),
       isPlaying,

@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
-import { isRing } from '../../view-model/scene/layout/ring-threshold.ts'
-import type { Box } from '../../view-model/scene/layout/sizes.ts'
+import { usesRingLayout } from '../../view-model/scene/layout/ring-threshold.ts'
+import type { StageBox } from '../../view-model/scene/layout/stage-sizes.ts'
 import type { Run } from '../../runtime/run.ts'
 import { endangeredAt } from '../state/at-risk-writes.ts'
 import { keepAnswers } from './draw/answers.ts'
@@ -23,7 +23,7 @@ export interface Still {
 export async function drawStill(
   run: Run,
   at: Micros,
-  box: Box,
+  box: StageBox,
   veil?: { readonly hidden: ReadonlySet<NodeId> },
 ): Promise<Still> {
   const { timeline, plan } = run
@@ -35,12 +35,12 @@ export async function drawStill(
   drawing.draw({
     ...shownOf(run, moment, at),
     ...veil,
-    endangered: veil ? new Map() : endangeredAt(run, moment),
+    risks: veil ? new Map() : endangeredAt(run, moment),
     picture: hasPicture(plan.protocol) ? pictureAt(run, moment, at) : undefined,
     isPlaying: false,
   })
   // The layout of very many nodes has to be loaded: the drawing has asked for it before.
-  if (isRing(plan.nodes.length)) await import('../../view-model/scene/layout/ring-layout.ts')
+  if (usesRingLayout(plan.nodes.length)) await import('../../view-model/scene/layout/ring-layout.ts')
   if (!veil) {
     keepAnswers(drawing)
     showClash(drawing, run, moment)

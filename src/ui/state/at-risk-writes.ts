@@ -2,10 +2,10 @@ import type { Moment } from '../../core/engine/timeline.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { isOutcomeHidden } from '../../runtime/player/spoilers.ts'
 import type { Run } from '../../runtime/run.ts'
-import type { Risks } from '../../view-model/scene/node-storage.ts'
+import type { WriteRisks } from '../../view-model/scene/node-storage.ts'
 
 /** Which acknowledged writes may be lost at a moment, or are. */
-export function endangeredAt(run: Run, moment: Moment): Risks {
+export function endangeredAt(run: Run, moment: Moment): WriteRisks {
   const risks = new Map<string, 'atRisk' | 'lost'>()
   for (const [op, { fate }] of run.writeStatusesAt(moment)) {
     if (fate === 'atRisk' || fate === 'lost') risks.set(op, fate)
@@ -17,7 +17,7 @@ export function endangeredAt(run: Run, moment: Moment): Risks {
 export class AtRiskWrites {
   private readonly player: Player
   private readonly momentOf: (player: Player) => Moment
-  private ops: Risks = new Map()
+  private ops: WriteRisks = new Map()
   private seen: { readonly run: Run; readonly moment: Moment; readonly veiled: boolean } | undefined
 
   /** `momentOf`: the playhead, unless it is said otherwise. */
@@ -27,7 +27,7 @@ export class AtRiskWrites {
   }
 
   /** The same map as long as nothing has changed; while the run plays, as of the last look. */
-  now(): Risks {
+  now(): WriteRisks {
     if (!this.seen || this.player.getState().status !== 'playing') this.look()
     return this.ops
   }
@@ -40,7 +40,7 @@ export class AtRiskWrites {
     const veiled = isOutcomeHidden(player)
     if (seen?.run === run && seen.moment === moment && seen.veiled === veiled) return
     this.seen = { run, moment, veiled }
-    const ops: Risks = veiled ? new Map() : endangeredAt(run, moment)
+    const ops: WriteRisks = veiled ? new Map() : endangeredAt(run, moment)
     const isSame = ops.size === this.ops.size && [...ops].every(([op, risk]) => this.ops.get(op) === risk)
     if (!isSame) this.ops = ops
   }

@@ -1,5 +1,5 @@
 import { msToMicros } from '../../core/engine/protocol.ts'
-import { durationText } from '../scene/units.ts'
+import { formatDuration } from '../scene/format-duration.ts'
 import { spellCount } from '../narration/counterfactual/phrases.ts'
 import { formatNumber } from '../narration/format-metrics.ts'
 import type { CaptionCondition, CaptionRule, FigureCaption } from './figure.ts'
@@ -37,7 +37,7 @@ export function renderCaption({ say }: CaptionRule, readMetric: MetricReader): F
     (_, name: string, time: string | undefined, one: string | undefined, many = '', offset: number = 0) => {
       const value = readMetric(name)
       if (typeof value !== 'number') return value ?? ''
-      if (time) return durationText(msToMicros(value))
+      if (time) return formatDuration(msToMicros(value))
       const count = Math.round(value)
       if (one === undefined) return formatDigits(count)
       const startsSentence = /(?:^|[.?!](?:\*\*)? )(?:\*\*)?$/.test(say.slice(0, offset))

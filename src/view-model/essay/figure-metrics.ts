@@ -4,8 +4,8 @@ import { msToMicros, type Value } from '../../core/engine/protocol.ts'
 import { formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { NodeView, OperationRecord, World } from '../../core/engine/world.ts'
-import { nameOf } from '../scene/display-names.ts'
-import { answerText } from '../scene/requests.ts'
+import { getNodeName } from '../scene/display-names.ts'
+import { formatResponseValue } from '../scene/format-requests.ts'
 import type { Run } from '../../runtime/run.ts'
 import { metricAt } from '../../runtime/verdicts.ts'
 import { getLeadershipsUpTo } from '../narration/counterfactual/observable-state.ts'
@@ -42,7 +42,7 @@ const currentMetrics = {
   leaders: (snapshot) => getLeaders(snapshot).length,
   leader(snapshot) {
     const [leader, other] = getLeaders(snapshot)
-    return leader === undefined || other !== undefined ? null : nameOf(snapshot.run.plan, leader)
+    return leader === undefined || other !== undefined ? null : getNodeName(snapshot.run.plan, leader)
   },
   atRisk: ({ run, moment }) => [...run.writeStatusesAt(moment).values()].filter(({ fate }) => fate === 'atRisk').length,
   acts: (snapshot) => getEdits(snapshot).length,
@@ -60,7 +60,7 @@ const getFinishedOps = ({ state }: NodeView, snapshot: FigureSnapshot): readonly
     .toSorted((a, b) => (a.returnedAt ?? 0) - (b.returnedAt ?? 0))
 
 const toMetricValue = (value: Value | undefined): MetricValue =>
-  value === undefined || value === null ? null : typeof value === 'number' ? value : answerText(value)
+  value === undefined || value === null ? null : typeof value === 'number' ? value : formatResponseValue(value)
 
 /** Per-node metrics: `n1.is`, `c1.told`, `n1.has.dinner`. Other names are run metrics for one client. */
 const nodeMetrics = {

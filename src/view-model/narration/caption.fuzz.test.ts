@@ -9,7 +9,7 @@ import { openShareLink } from '../../runtime/share-link/share-run.ts'
 import { Run } from '../../runtime/run.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
 import { spellCount } from './counterfactual/phrases.ts'
-import { timeText } from '../scene/display-names.ts'
+import { formatTime } from '../scene/display-names.ts'
 import { getRunStatus } from './run-status.ts'
 import { getCaption, type Caption } from './caption.ts'
 
@@ -65,7 +65,7 @@ function checkSeed(seed: number): string | undefined {
     if (problem === undefined) continue
     const link = edited.linkTo(at)
     return `Seed ${seed}, ${plan.scenario.id}: ${describeAppliedEdits(edited)}
-  at ${timeText(at, plan)}, ${problem}
+  at ${formatTime(at, plan)}, ${problem}
   see it on the page: ${link}
   pin it:             '${link}': ${JSON.stringify(problem)},`
   }

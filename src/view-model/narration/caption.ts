@@ -4,9 +4,9 @@ import type { Moment } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { cueAt, getCues, getPreviousCueTime } from '../../runtime/player/pace.ts'
 import type { Run } from '../../runtime/run.ts'
-import { listOf, nameOf, brokenText } from '../scene/display-names.ts'
-import { quoted } from '../scene/requests.ts'
-import { isTold, narrateWithSimultaneous, sentence } from '../scene/narrate.ts'
+import { formatList, getNodeName, formatViolationTime } from '../scene/display-names.ts'
+import { formatQuotedRequest } from '../scene/format-requests.ts'
+import { isCaptionWorthy, narrateWithSimultaneous, toSentence } from '../scene/narrate.ts'
 import { getHarm, getWritesWithStatus, getImpactAt } from './counterfactual/observable-state.ts'
 import { spellCount, describeImpact } from './counterfactual/phrases.ts'
 import { getRunStatus, type DisplayVerdict } from './run-status.ts'
@@ -30,7 +30,7 @@ export function getRecentNarratedEvents(run: Run, moment: Moment, count: number)
   const events: TraceEvent[] = []
   for (let id = timeline.traceCount(moment) - 1; id >= 0 && events.length < count; id--) {
     const event = timeline.trace[id]
-    if (event && isTold(event)) events.push(event)
+    if (event && isCaptionWorthy(event)) events.push(event)
   }
   return events
 }
@@ -82,7 +82,7 @@ function getWorstViolation(run: Run, moment: Moment): DisplayVerdict | undefined
 /** Builds the caption for a violation. For lost writes, names the clients and gives the cause. */
 function describeViolation(violation: DisplayVerdict, run: Run, moment: Moment, authoredText?: string): Caption {
   const { plan } = run
-  const time = brokenText(violation, plan)
+  const time = formatViolationTime(violation, plan)
   const heading = strings.brokenAt({ promise: violation.title, time })
   const lost = describeLostWrites(run, moment)
   const isLoss = violation.check === 'acked-writes-survive' && lost !== undefined
@@ -100,7 +100,7 @@ function describeHarm(run: Run, moment: Moment, violatedAt: Micros | undefined):
     .map(countAt)
     .map((count) => ({ count, harm: getHarm(count, stakes) }))
   const coincides = before?.harm === 0 && then !== undefined && then.harm > 0 && now !== undefined && now.harm > 0
-  return coincides ? sentence(describeImpact(stakes.now, now.count)) : undefined
+  return coincides ? toSentence(describeImpact(stakes.now, now.count)) : undefined
 }
 
 function describeLostWrites(run: Run, moment: Moment): string | undefined {
@@ -108,10 +108,10 @@ function describeLostWrites(run: Run, moment: Moment): string | undefined {
   const lost = getWritesWithStatus('lost', run, moment)
   const [first, ...more] = lost
   if (!first) return undefined
-  const names = [...new Set(lost.map(({ client }) => nameOf(plan, client)))]
-  const clients = listOf(names)
+  const names = [...new Set(lost.map(({ client }) => getNodeName(plan, client)))]
+  const clients = formatList(names)
   return more.length === 0
-    ? strings.lost({ client: clients, write: quoted(first.op, plan) })
+    ? strings.lost({ client: clients, write: formatQuotedRequest(first.op, plan) })
     : strings.lostMany({ count: names.length, clients, number: spellCount(lost.length) })
 }
 

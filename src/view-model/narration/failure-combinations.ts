@@ -2,7 +2,7 @@ import { getFirstEditTime } from '../../core/engine/user-edits.ts'
 import { msToMicros, type NodeId } from '../../core/engine/protocol.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { marksOf } from '../scene/node-face.ts'
+import { getVisuals } from '../scene/protocol-view-cache.ts'
 import type { Run } from '../../runtime/run.ts'
 
 /** A set of servers that crash at the same time. */
@@ -44,7 +44,7 @@ export const getFailureCombinations = memoizeWeak(({ plan, timeline }: Run): Fai
   timeline.advanceTo(before)
   const shards = timeline
     .worldAt(timeline.momentAt(before))
-    .nodes.flatMap(({ state }) => (state.up === 'up' ? marksOf(plan.protocol, state) : []))
+    .nodes.flatMap(({ state }) => (state.up === 'up' ? getVisuals(plan.protocol, state) : []))
     .flatMap((visual) => (visual.is === 'tie' && visual.as === 'part' ? [visual.nodeIds] : []))
   const choices = subsets(servers, crashes.length)
   if (shards.length === 0 || choices.length > MAX_COMBINATIONS) return undefined

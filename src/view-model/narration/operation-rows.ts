@@ -5,8 +5,15 @@ import type { OperationRecord } from '../../core/engine/world.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import type { Run } from '../../runtime/run.ts'
-import { listOf, nameOf } from '../scene/display-names.ts'
-import { answerText, isReadOnly, isRefused, lateText, shortRequest, stepsText } from '../scene/requests.ts'
+import { formatList, getNodeName } from '../scene/display-names.ts'
+import {
+  formatResponseValue,
+  isReadOnly,
+  isNegativeResponse,
+  formatLateResponse,
+  formatShortRequest,
+  formatTransactionSteps,
+} from '../scene/format-requests.ts'
 import { getWriteStatus } from '../../lib/write-status.ts'
 import { strings } from './strings.ts'
 
@@ -37,7 +44,7 @@ export function getOperationRows(run: Run, moment: Moment): readonly OperationRo
   const foreign = new Map(
     findRowIdAnomalies(run.checkInputAt(moment)).crossUserReads.map(({ read, insert }) => [
       read.op.id,
-      nameOf(plan, insert.client),
+      getNodeName(plan, insert.client),
     ]),
   )
   return operations
@@ -62,9 +69,9 @@ function buildRow(
     op: record.op.id,
     kind: semantics === 'txn' ? 'transaction' : isRead ? 'read' : durability ? 'write' : 'request',
     calledAt: record.calledAt,
-    clientName: nameOf(plan, record.client),
-    request: shortRequest(record.op, plan),
-    detail: durability ? describeWriteLocation(durability, semantics, down, (id) => nameOf(plan, id)) : '',
+    clientName: getNodeName(plan, record.client),
+    request: formatShortRequest(record.op, plan),
+    detail: durability ? describeWriteLocation(durability, semantics, down, (id) => getNodeName(plan, id)) : '',
   } as const
   switch (record.outcome) {
     case 'open':
@@ -91,20 +98,25 @@ function buildRow(
       return {
         ...row,
         outcome: late.outcome === 'ok' ? 'answered' : 'failed',
-        outcomeText: lateText(record, late.at, plan),
+        outcomeText: formatLateResponse(record, late.at, plan),
         detail: row.detail || (hadNoEffect ? strings.noEffect() : isGone ? strings.noLongerStored() : ''),
       }
     }
     case 'ok': {
       if (semantics === 'txn')
-        return { ...row, outcome: 'acknowledged', outcomeText: strings.committed(), detail: stepsText(record.value) }
-      if (isRefused(record, semantics))
+        return {
+          ...row,
+          outcome: 'acknowledged',
+          outcomeText: strings.committed(),
+          detail: formatTransactionSteps(record.value),
+        }
+      if (isNegativeResponse(record, semantics))
         return { ...row, outcome: 'failed', outcomeText: strings.refused(), detail: strings.noEffect() }
       // An operation with no replicated write and no return value is shown as a plain OK.
       if (!durability && record.value === undefined) {
         return { ...row, outcome: 'acknowledged', outcomeText: strings.ok() }
       }
-      if (!durability) return { ...row, outcome: 'answered', outcomeText: answerText(record.value) }
+      if (!durability) return { ...row, outcome: 'answered', outcomeText: formatResponseValue(record.value) }
       const status = getWriteStatus(durability)
       if (status === 'lost') {
         const { discardedAt } = durability
@@ -132,7 +144,7 @@ function describeWriteLocation(
 ): string {
   if (fate === 'overwritten' && copies === 0) return (semantics === 'add' ? strings.removed : strings.overwritten)()
   const downNodes = inactiveOn.filter((id) => down.has(id))
-  const disks = { count: downNodes.length, nodes: listOf(downNodes.map(name)) }
+  const disks = { count: downNodes.length, nodes: formatList(downNodes.map(name)) }
   if (copies > 0) {
     const isNamed = copies === 1 && (targetCopies === 1 || fate !== 'none')
     const isOnly = isNamed && targetCopies > 1 && downNodes.length === 0
@@ -146,6 +158,6 @@ function describeWriteLocation(
     return fate === 'overwritten' ? strings.replacedButStored({ where }) : where
   }
   if (downNodes.length > 0) return strings.onDisks(disks)
-  if (inactiveOn.length > 0) return strings.discardedOn({ nodes: listOf(inactiveOn.map(name)) })
+  if (inactiveOn.length > 0) return strings.discardedOn({ nodes: formatList(inactiveOn.map(name)) })
   return fate === 'none' ? '' : strings.onNone()
 }

@@ -1,5 +1,5 @@
 import type { Plan } from '../../core/engine/plan.ts'
-import { describeIntervention, knobName, knobText } from '../scene/intervention-labels.ts'
+import { describeIntervention, getKnobName, formatKnobValue } from '../scene/intervention-labels.ts'
 import type { SweepParameter } from '../../runtime/batch/parameters.ts'
 import type { ParameterSetting } from '../../runtime/batch/sweep-grid.ts'
 import { isCensored, lowerBoundOf, type CensoredNumber } from '../../runtime/batch/sample.ts'
@@ -29,7 +29,7 @@ const capitalize = (text: string): string => `${text.charAt(0).toUpperCase()}${t
 
 /** Returns the name of the setting that a parameter changes. Both parameters of a range share it. */
 function getSettingName({ target }: SweepParameter, plan: Plan): string {
-  if (target.kind === 'knob') return capitalize(knobName(target.knob))
+  if (target.kind === 'knob') return capitalize(getKnobName(target.knob))
   return target.kind === 'line'
     ? strings.interventionTime({ interventionTime: describeIntervention(target.movable.intervention, plan) })
     : strings[target.kind]()
@@ -59,7 +59,7 @@ export function getParameterAxisLabel(parameter: SweepParameter, plan: Plan): st
 /** Formats a parameter value, e.g. `150–175` or `on`. A zero-width range is shown as one number. */
 export function formatParameterValue({ parameter, value }: ParameterSetting): string {
   const set = parameter.settingAt(value)
-  return translate(knobText(Array.isArray(set) && set[0] === set[1] ? set[0] : set))
+  return translate(formatKnobValue(Array.isArray(set) && set[0] === set[1] ? set[0] : set))
 }
 
 function withUnit(value: string, parameter: SweepParameter): string {

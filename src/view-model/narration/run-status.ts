@@ -3,7 +3,7 @@ import type { Micros } from '../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
-import { forPeople } from '../scene/narrate.ts'
+import { humanizeText } from '../scene/narrate.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
 import { translate } from '../../lib/i18n.ts'
 
@@ -34,7 +34,7 @@ const computeRunStatus = memoizeWeak((_input: object, run: Run, moment: Moment):
     return {
       ...verdict,
       title: translate(verdict.title),
-      why: translate(forPeople(verdict.why, plan)),
+      why: translate(humanizeText(verdict.why, plan)),
       ...(since !== undefined && { since }),
     }
   })

@@ -3,9 +3,9 @@ import { msToMicros, type NodeId } from '../../core/engine/protocol.ts'
 import type { PartitionPath } from '../../core/engine/interventions.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import { writeStatusLabels } from '../../lib/write-status.ts'
-import { nameOf } from '../scene/display-names.ts'
-import { areParted } from '../scene/links.ts'
-import { sentence } from '../scene/narrate.ts'
+import { getNodeName } from '../scene/display-names.ts'
+import { arePartitioned } from '../scene/link-model.ts'
+import { toSentence } from '../scene/narrate.ts'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import { defineStrings } from '../../lib/i18n.ts'
@@ -98,13 +98,13 @@ export function getWelcomeMessage(run: Run, moment: Moment): WelcomeMessage | un
       count: unreplicated,
     }
 
-  const newPrimary = nameOf(plan, otherLeader)
+  const newPrimary = getNodeName(plan, otherLeader)
   const count = getWritesWithStatus('lost', run, moment).length
   if (count === 0)
     return { step: 'healed', text: strings.healed(), detail: strings.oneMustStepDown({ heir: newPrimary }), count }
   return {
     step: 'lost',
-    text: sentence(strings.lost(countValues(count))),
+    text: toSentence(strings.lost(countValues(count))),
     detail: strings.why({ count, heir: newPrimary }),
     count,
   }
@@ -121,9 +121,9 @@ function getFixedRunMessage(run: Run, moment: Moment): WelcomeMessage | undefine
 const countValues = (count: number) => ({ count, number: spellCount(count) })
 
 /** Whether a partition has the same sides as `welcomePartition`, in either order. */
-const isWelcomePartition = (cut: Parameters<typeof areParted>[2]): boolean =>
+const isWelcomePartition = (cut: Parameters<typeof arePartitioned>[2]): boolean =>
   cut.sides.length === 2 &&
-  welcomePartition.sides[0].every((a) => welcomePartition.sides[1].every((b) => areParted(a, b, cut)))
+  welcomePartition.sides[0].every((a) => welcomePartition.sides[1].every((b) => arePartitioned(a, b, cut)))
 
 function countWritesOnlyOn(node: NodeId, run: Run, moment: Moment): number {
   const statuses = run.writeStatusesAt(moment)

@@ -3,8 +3,8 @@ import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { getUserEditsUpTo } from '../../core/engine/user-edits.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
-import { calledOf, timeText } from '../scene/display-names.ts'
-import { quoted } from '../scene/requests.ts'
+import { getNodeNameInSentence, formatTime } from '../scene/display-names.ts'
+import { formatQuotedRequest } from '../scene/format-requests.ts'
 import type { Run } from '../../runtime/run.ts'
 import { getCaption } from './caption.ts'
 import { findEditEffect } from './counterfactual/find-difference.ts'
@@ -42,8 +42,14 @@ function findMismatches(text: string, run: Run, moment: Moment): readonly string
   const rows = getOperationRows(run, moment).flatMap(({ op: id, outcomeText }) => {
     const record = operations.find(({ op }) => op.id === id)
     if (!record) return []
-    const who = calledOf(plan, record.client)
-    return [{ who, names: [describeClientWrite(record, plan), `${who}’s ${quoted(record.op, plan)}`], outcomeText }]
+    const who = getNodeNameInSentence(plan, record.client)
+    return [
+      {
+        who,
+        names: [describeClientWrite(record, plan), `${who}’s ${formatQuotedRequest(record.op, plan)}`],
+        outcomeText,
+      },
+    ]
   })
   const rowsWithStatus = (status: string, who?: string) =>
     rows.filter(
@@ -100,7 +106,7 @@ test(
         if (problems.length > 0)
           failures.push(
             `Seed ${seed}, ${run.plan.scenario.id}: ${describeAppliedEdits(edited)}
-  at ${timeText(at, run.plan)}, ${problems.join('\n       ')}
+  at ${formatTime(at, run.plan)}, ${problems.join('\n       ')}
   see it on the page: ${edited.linkTo(at)}`,
           )
       }

@@ -4,23 +4,23 @@ import { protocol as primaryBackup } from '../../content/protocols/primary-backu
 import { scenario as e3 } from '../../content/scenarios/e3-write-concern.ts'
 import { scenario as g2 } from '../../content/scenarios/g2-read-and-write-quorums.ts'
 import { Run } from '../../runtime/run.ts'
-import { spokenTo } from './contacted-servers.ts'
+import { getLastContactedServers } from './contacted-servers.ts'
 
-const spokenAt = (run: Run, ms: number) => {
+const contactedAt = (run: Run, ms: number) => {
   run.timeline.advanceTo(ms * 1000)
   const { trace } = run.timeline
-  return spokenTo('c1', trace, run.timeline.traceCount(run.timeline.momentAt(ms * 1000)), run.plan)
+  return getLastContactedServers('c1', trace, run.timeline.traceCount(run.timeline.momentAt(ms * 1000)), run.plan)
 }
 
-test('a client turns to one server after the other, and before its first request it is known to which', () => {
+test('returns the last server contacted, or the planned one before the first request', () => {
   const run = Run.create(e3, primaryBackup)
-  expect(spokenAt(run, 0)).toEqual(['n1'])
-  const later = spokenAt(run, 10_500)
+  expect(contactedAt(run, 0)).toEqual(['n1'])
+  const later = contactedAt(run, 10_500)
   expect(later).toHaveLength(1)
   expect(later).not.toEqual(['n1'])
-  expect(spokenAt(run, 1000)).toEqual(['n1'])
+  expect(contactedAt(run, 1000)).toEqual(['n1'])
 })
 
-test('whoever asks several at once has turned to all of them', () => {
-  expect(spokenAt(Run.create(g2, protocol), 2700).length).toBeGreaterThan(1)
+test('returns all servers that a client contacted at the same time', () => {
+  expect(contactedAt(Run.create(g2, protocol), 2700).length).toBeGreaterThan(1)
 })

@@ -5,23 +5,23 @@ import { loadProtocol } from '../../content/protocol-registry.ts'
 import { msToMicros } from '../../core/engine/protocol.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { Run } from '../../runtime/run.ts'
-import { lostCrownAt, restOf } from './crown.ts'
-import { bodyOf, edgesOf } from './layout/node-extents.ts'
-import { isWithin, overlap, rectAround } from './layout/geometry.ts'
-import { layoutOf, standing } from './layout/layout.ts'
-import { stages } from './layout/testing/clashes.ts'
-import type { NodeModel } from './nodes.ts'
-import { cluster } from './testing/stage.ts'
+import { getLostCrownAt, getCrownRestPosition } from './crown.ts'
+import { getNodeRect, getStageBounds } from './layout/node-extents.ts'
+import { isRectWithin, rectsOverlap, rectAround } from './layout/geometry.ts'
+import { layOutSmallCluster, toPlacedNodes } from './layout/stage-layout.ts'
+import { testStages } from './layout/testing/overlaps.ts'
+import type { NodeModel } from './node-model.ts'
+import { stubCluster } from './testing/world-builders.ts'
 
 const scenario = await loadScenario('E3')
 const protocol = await loadProtocol(scenario.protocol)
 const crownAt = (script: readonly Intervention[], ms: number) => {
   const { timeline } = Run.create({ ...scenario, script }, protocol)
   timeline.advanceTo(msToMicros(ms))
-  return lostCrownAt(timeline, timeline.momentAt(msToMicros(ms)))
+  return getLostCrownAt(timeline, timeline.momentAt(msToMicros(ms)))
 }
 
-test('the crown of a primary that is killed lies beside it until another one is elected, and goes there', () => {
+test('drops the crown beside a crashed primary, then moves it to the new primary', () => {
   const kill = { atMs: 1000, do: 'crash', node: 'n1' } as const
   expect(crownAt([kill], 999)).toBeUndefined()
   expect(crownAt([kill], 1000)).toEqual({ from: 'n1', since: msToMicros(1000) })
@@ -29,21 +29,21 @@ test('the crown of a primary that is killed lies beside it until another one is 
   expect(crownAt([kill], 6000)).toMatchObject({ from: 'n1', to: expect.stringMatching(/n[23]/) })
 })
 
-test('nobody has lost it where a second one leads as well', () => {
+test('loses no crown while a second leader remains', () => {
   expect(crownAt(scenario.script ?? [], 7000)).toBeUndefined()
 })
 
-test('it lies within the stage and on no other server, wherever its wearer stands', () => {
+test('keeps a fallen crown on the stage and off other nodes', () => {
   fc.assert(
     fc.property(fc.integer({ min: 2, max: 5 }), fc.integer({ min: 0, max: 2 }), (servers, clients) => {
-      const nodes = cluster(servers, clients)
-      const looks = nodes as unknown as readonly NodeModel[]
-      const layout = layoutOf(nodes, [], stages.laptop)
+      const nodes = stubCluster(servers, clients)
+      const models = nodes as unknown as readonly NodeModel[]
+      const layout = layOutSmallCluster(nodes, [], testStages.laptop)
       for (const { id } of nodes.slice(0, servers)) {
-        const spot = rectAround(restOf(id, looks, layout)!, 12, 12)
-        expect(isWithin(spot, edgesOf(stages.laptop))).toBe(true)
-        const others = standing(nodes, layout.places).filter((other) => other.id !== id)
-        expect(others.filter((other) => overlap(spot, bodyOf(other, layout.sizes)))).toEqual([])
+        const rect = rectAround(getCrownRestPosition(id, models, layout)!, 12, 12)
+        expect(isRectWithin(rect, getStageBounds(testStages.laptop))).toBe(true)
+        const others = toPlacedNodes(nodes, layout.positions).filter((other) => other.id !== id)
+        expect(others.filter((other) => rectsOverlap(rect, getNodeRect(other, layout.sizes)))).toEqual([])
       }
     }),
     { numRuns: 15 },

@@ -1,67 +1,67 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
 import { getRoleChanges } from '../../core/engine/role-history.ts'
 import type { Moment, Timeline } from '../../core/engine/timeline.ts'
-import { isWithin, overlap, rectAround, type Point } from './layout/geometry.ts'
-import { bodyOf, edgesOf } from './layout/node-extents.ts'
-import { standing, type Layout } from './layout/layout.ts'
-import { rectsOf } from './layout/slots.ts'
-import type { NodeModel } from './nodes.ts'
+import { isRectWithin, rectsOverlap, rectAround, type Point } from './layout/geometry.ts'
+import { getNodeRect, getStageBounds } from './layout/node-extents.ts'
+import { toPlacedNodes, type StageLayout } from './layout/stage-layout.ts'
+import { getSlotRects } from './layout/node-slots.ts'
+import type { NodeModel } from './node-model.ts'
 
-/** The one crown of a cluster that has lost its leader. */
+/** The state of the crown icon after a cluster has lost its only leader. */
 export interface LostCrown {
-  /** Whoever wore it last: there it lies while nobody leads. */
+  /** The previous leader. The crown lies beside it while there is no leader. */
   readonly from: NodeId
-  /** Who has been elected since: it flies there. */
+  /** The newly elected leader, to which the crown flies. */
   readonly to?: NodeId
-  /** Since when it falls, or flies. */
+  /** The time at which the fall or the flight started. */
   readonly since: Micros
 }
 
-/** Undefined where nobody has led yet, or others led when the last leader was lost. The timeline must be one of a run. */
-export function lostCrownAt(timeline: Timeline, moment: Moment): LostCrown | undefined {
-  const leading = new Set<NodeId>()
+/** Returns the crown's state at `moment`, or `undefined` if no leader was lost or another leader remained. */
+export function getLostCrownAt(timeline: Timeline, moment: Moment): LostCrown | undefined {
+  const leaders = new Set<NodeId>()
   let lost: LostCrown | undefined
   for (const { node, up, kind, at } of getRoleChanges(timeline, moment)) {
-    const isLeading = up === 'up' && kind === 'leader'
-    if (isLeading === leading.has(node)) continue
-    if (isLeading) {
-      lost = lost && leading.size === 0 ? { from: lost.from, to: node, since: at } : undefined
-      leading.add(node)
+    const isLeader = up === 'up' && kind === 'leader'
+    if (isLeader === leaders.has(node)) continue
+    if (isLeader) {
+      lost = lost && leaders.size === 0 ? { from: lost.from, to: node, since: at } : undefined
+      leaders.add(node)
     } else {
-      leading.delete(node)
-      lost = leading.size === 0 ? { from: node, since: at } : undefined
+      leaders.delete(node)
+      lost = leaders.size === 0 ? { from: node, since: at } : undefined
     }
   }
   return lost
 }
 
-/** Of the way around a disc: a link that is farther away is not in its way. */
-const CLEAR = 0.35
+/** Sufficient distance between the crown and a link, as the sine of half the angle between them. */
+const LINK_CLEARANCE = 0.35
 
-/** Beside the disc, rather than above or below, where it lies on nothing and clear of every link. */
-export function restOf(id: NodeId, nodes: readonly NodeModel[], layout: Layout): Point | undefined {
-  const { places, rooms, sizes, box } = layout
+/** Returns where a fallen crown lies: preferably left or right of the disc, clear of other elements and links. */
+export function getCrownRestPosition(id: NodeId, nodes: readonly NodeModel[], layout: StageLayout): Point | undefined {
+  const { positions, slots, sizes, box } = layout
   const { radius, unit } = sizes
-  const place = places.get(id)
-  if (!place) return undefined
-  const stand = standing(nodes, places)
+  const position = positions.get(id)
+  if (!position) return undefined
+  const placed = toPlacedNodes(nodes, positions)
   const taken = [
-    ...stand.filter((node) => node.id !== id).map((node) => bodyOf(node, sizes)),
-    ...nodes.flatMap((node) => rectsOf(rooms.get(node.id), sizes)),
+    ...placed.filter((node) => node.id !== id).map((node) => getNodeRect(node, sizes)),
+    ...nodes.flatMap((node) => getSlotRects(slots.get(node.id), sizes)),
   ]
-  const away = radius + 32 * unit
-  const spots = [Math.PI, 0, 0.8 * Math.PI, 0.2 * Math.PI, 1.2 * Math.PI, 1.8 * Math.PI].map((turn) => ({
-    x: place.x + away * Math.cos(turn),
-    y: place.y + away * Math.sin(turn),
+  const offset = radius + 32 * unit
+  const candidates = [Math.PI, 0, 0.8 * Math.PI, 0.2 * Math.PI, 1.2 * Math.PI, 1.8 * Math.PI].map((angle) => ({
+    x: position.x + offset * Math.cos(angle),
+    y: position.y + offset * Math.sin(angle),
   }))
-  const room = (spot: Point): number => {
-    const rect = rectAround(spot, 22 * unit, 22 * unit)
-    if (!isWithin(rect, edgesOf(box)) || taken.some((other) => overlap(rect, other))) return 0
-    const turnTo = (point: Point) => Math.atan2(point.y - place.y, point.x - place.x)
-    const turns = stand
+  const clearance = (candidate: Point): number => {
+    const rect = rectAround(candidate, 22 * unit, 22 * unit)
+    if (!isRectWithin(rect, getStageBounds(box)) || taken.some((other) => rectsOverlap(rect, other))) return 0
+    const angleTo = (point: Point) => Math.atan2(point.y - position.y, point.x - position.x)
+    const gaps = placed
       .filter((node) => node.id !== id)
-      .map((node) => Math.abs(Math.sin((turnTo(node) - turnTo(spot)) / 2)))
-    return Math.min(CLEAR, ...turns)
+      .map((node) => Math.abs(Math.sin((angleTo(node) - angleTo(candidate)) / 2)))
+    return Math.min(LINK_CLEARANCE, ...gaps)
   }
-  return spots.toSorted((a, b) => room(b) - room(a))[0]
+  return candidates.toSorted((a, b) => clearance(b) - clearance(a))[0]
 }

@@ -3,76 +3,77 @@ import type { Plan } from '../../core/engine/plan.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
 
-// The command line and the page say things the same way.
+export type NameLookup = (id: NodeId) => string
 
-/** `nameOf` among the nodes of one moment. */
-export type NameOf = (id: NodeId) => string
-
-/** What people call a node: `S1`, `Ana`; what is no node's id stands for itself. */
-export function nameOf(plan: Plan, id: string): string {
+/** Returns a node's display name, such as `S1` or `Ana`. An unknown id is returned unchanged. */
+export function getNodeName(plan: Plan, id: string): string {
   const planned = plan.nodes.find((node) => node.id === id)
   if (planned) return planned.name
-  const isAdded = plan.script.some((line) => line.do === 'add' && line.node === id)
+  const isAdded = plan.script.some((intervention) => intervention.do === 'add' && intervention.node === id)
   return isAdded ? id.toUpperCase() : id
 }
 
-/** Names that say what a node is. */
-const THINGS = /^(Backup|Bank|Database|Keeper|Master|Monitor|Primary|Spare|Storage)$/
+/** Node names that are common nouns and so need an article in a sentence. */
+const COMMON_NOUNS = /^(Backup|Bank|Database|Keeper|Master|Monitor|Primary|Spare|Storage)$/
 
-/** Within a sentence: `S1`, `Ana`, `the bank`. */
-export function calledOf(plan: Plan, id: string): string {
-  const name = nameOf(plan, id)
-  return THINGS.test(name) ? strings.thing({ name: name.toLowerCase() }) : name
+/** Returns a node's name for use in the middle of a sentence: `S1`, `Ana`, `the bank`. */
+export function getNodeNameInSentence(plan: Plan, id: string): string {
+  const name = getNodeName(plan, id)
+  return COMMON_NOUNS.test(name) ? strings.withArticle({ name: name.toLowerCase() }) : name
 }
 
-/** `S1, S2, S3`. */
-export const commas = (texts: readonly string[]): string =>
+/** Joins texts with the localized comma: `S1, S2, S3`. */
+export const joinWithCommas = (texts: readonly string[]): string =>
   texts.length === 0 ? '' : texts.reduce((before, next) => strings.comma({ before, next }))
 
-/** More names than these are not read, but counted. */
-const MOST_NAMES = 9
-const NAMED = 3
+const MAX_LISTED_NAMES = 9
+const TRUNCATED_LIST_LENGTH = 3
 
-/** A list as people say it: `S1, S2 and S3`. */
-export function listOf(names: readonly string[]): string {
-  if (names.length > MOST_NAMES) {
-    return strings.andMore({ before: commas(names.slice(0, NAMED)), count: names.length - NAMED })
+/** Formats names as `S1, S2 and S3`. A long list is shortened to `S1, S2, S3 and 9 more`. */
+export function formatList(names: readonly string[]): string {
+  if (names.length > MAX_LISTED_NAMES) {
+    return strings.andMore({
+      before: joinWithCommas(names.slice(0, TRUNCATED_LIST_LENGTH)),
+      count: names.length - TRUNCATED_LIST_LENGTH,
+    })
   }
   const last = names.at(-1)
   if (last === undefined || names.length < 2) return names.join('')
-  return strings.and({ before: commas(names.slice(0, -1)), last })
+  return strings.and({ before: joinWithCommas(names.slice(0, -1)), last })
 }
 
-/** What tells how a run's times are said. */
-export type Timed = Pick<Plan, 'pace' | 'protocol'>
+/** The parts of a plan that determine how times are formatted. */
+export type TimeFormatContext = Pick<Plan, 'pace' | 'protocol'>
 
 /**
- * The observer's time, in seconds or in what the protocol's seconds stand for. Three decimals where a second of watching holds less
- * than a tenth of a second; days are whole, unless `apart`, how far from each other the places of a ruler are, asks for more.
+ * Formats a simulation time in seconds, or in whole days if the protocol's second stands for a day. Seconds have two
+ * decimals, or three if playback is slower than 100 ms per second. `tickSpacing`, the distance between the ticks of an
+ * axis, overrides the precision.
  */
-export function timeText(at: Micros, { pace, protocol }: Timed, apart?: Micros): string {
+export function formatTime(at: Micros, { pace, protocol }: TimeFormatContext, tickSpacing?: Micros): string {
   const seconds = microsToMs(at) / 1000
   const isDay = protocol.timeUnit === 'day'
-  const usual = isDay ? 0 : pace < 100 ? 3 : 2
-  const digits = apart === undefined ? usual : Math.max(0, Math.ceil(-Math.log10(apart / 1_000_000)))
+  const defaultDigits = isDay ? 0 : pace < 100 ? 3 : 2
+  const digits =
+    tickSpacing === undefined ? defaultDigits : Math.max(0, Math.ceil(-Math.log10(tickSpacing / 1_000_000)))
   if (!isDay) return strings.seconds({ number: seconds.toFixed(digits) })
   return strings.day({ number: digits === 0 ? Math.floor(seconds) : seconds.toFixed(digits) })
 }
 
-interface Broken {
+interface ViolationTimes {
   readonly at?: Micros
   readonly violatedAt?: Micros
 }
 
-/** When a promise broke. Where only the state at the end speaks against it, no event has that time. */
-export const brokenText = ({ at = 0, violatedAt: brokeAt = at }: Broken, plan: Plan): string =>
-  brokeAt >= plan.endsAt ? strings.theEnd() : timeText(brokeAt, plan)
+/** Formats the time at which a guarantee was violated, or "the end" if only the final state violates it. */
+export const formatViolationTime = ({ at = 0, violatedAt = at }: ViolationTimes, plan: Plan): string =>
+  violatedAt >= plan.endsAt ? strings.theEnd() : formatTime(violatedAt, plan)
 
-/** `stepDown` → `step down`. */
-export const timerText = (name: string): string =>
+/** Splits a camelCase name of a timer, event or state into lower-case words: `stepDown` → `step down`. */
+export const camelCaseToWords = (name: string): string =>
   translate(
     name.replaceAll(/([a-z])([A-Z])/g, (_, before: string, after: string) => `${before} ${after.toLowerCase()}`),
   )
 
-/** `Side 1`: nodes have letters often enough. */
-export const sideText = (place: number): string => strings.side({ number: place + 1 })
+/** Formats the name of a partition side as `Side 1`. Uses numbers because nodes are often named by letters. */
+export const formatSideName = (index: number): string => strings.side({ number: index + 1 })

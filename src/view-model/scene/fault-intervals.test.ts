@@ -4,12 +4,12 @@ import { loadProtocol } from '../../content/protocol-registry.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import { Run } from '../../runtime/run.ts'
-import { bandsOf } from './fault-intervals.ts'
+import { getFaultBands } from './fault-intervals.ts'
 
 const opening = applyVariant(await loadScenario('E3'), 'opening')
 const protocol = await loadProtocol(opening.protocol)
 
-const played = (script: readonly Intervention[] = opening.script): Run => {
+const runToEnd = (script: readonly Intervention[] = opening.script): Run => {
   const run = Run.create({ ...opening, script }, protocol)
   run.timeline.advanceTo(run.plan.endsAt)
   return run
@@ -17,17 +17,17 @@ const played = (script: readonly Intervention[] = opening.script): Run => {
 const at = (run: Run, ms: number) => run.timeline.momentAt(ms * 1000)
 
 const bandsAt = (ms: number, script?: readonly Intervention[]) => {
-  const run = played(script)
-  return bandsOf(run, at(run, ms)).map(({ text, from, to }) => [text, from / 1000, to / 1000])
+  const run = runToEnd(script)
+  return getFaultBands(run, at(run, ms)).map(({ text, from, to }) => [text, from / 1000, to / 1000])
 }
 
-test('a partition lasts until it is healed, and is not over before', () => {
+test("ends a partition's band at the heal, and leaves it open until then", () => {
   expect(bandsAt(3000)).toEqual([])
   expect(bandsAt(4000)).toEqual([['S1 cut off', 3050, Infinity]])
   expect(bandsAt(9000)).toEqual([['S1 cut off', 3050, 8550]])
 })
 
-test('only who is parted from all others is told as cut off', () => {
+test('labels a node as cut off only if it is separated from all other servers', () => {
   const split = (sides: string[][]) => bandsAt(2000, [{ atMs: 1000, do: 'partition', sides }]).map(([text]) => text)
   expect(split([['n1'], ['n2', 'n3']])).toEqual(['S1 cut off'])
   expect(split([['n1'], ['n2']])).toEqual(['S1 | S2'])
@@ -35,7 +35,7 @@ test('only who is parted from all others is told as cut off', () => {
   expect(split([['n1'], []])).toEqual([])
 })
 
-test('a server is down until it starts again, whoever starts it; a pause ends with a crash', () => {
+test('ends a down band at any restart, and a pause band at a crash', () => {
   expect(
     bandsAt(6000, [
       { atMs: 1000, do: 'pause', node: 'n2' },
@@ -51,7 +51,7 @@ test('a server is down until it starts again, whoever starts it; a pause ends wi
   ])
 })
 
-test('a cut link stays cut when only the partition is healed', () => {
+test('keeps a link cut when only the partition is healed', () => {
   const script: readonly Intervention[] = [
     { atMs: 1000, do: 'cut', from: 'n1', to: 'n2' },
     { atMs: 1500, do: 'partition', sides: [['n1', 'n2'], ['n3']] },
@@ -64,7 +64,7 @@ test('a cut link stays cut when only the partition is healed', () => {
   ])
 })
 
-test('a link is healed alone, by one of its ends, or with all others', () => {
+test('ends a cut when the link, one of its nodes, or the whole network is healed', () => {
   const cuts: readonly Intervention[] = [
     { atMs: 1000, do: 'cut', from: 'n1', to: 'n2' },
     { atMs: 1000, do: 'cut', from: 'n2', to: 'n3', oneWay: true },
@@ -80,7 +80,7 @@ test('a link is healed alone, by one of its ends, or with all others', () => {
   ])
 })
 
-test('a partition outlasts the mending of one link', () => {
+test('keeps a partition when a single link is healed', () => {
   expect(
     bandsAt(5000, [
       { atMs: 1000, do: 'partition', sides: [['n1'], ['n2', 'n3']] },
@@ -89,12 +89,12 @@ test('a partition outlasts the mending of one link', () => {
   ).toEqual([['S1 cut off', 1000, Infinity]])
 })
 
-test('a partition that the next one takes over goes on', () => {
+test('merges a partition with an identical one that replaces it', () => {
   const cut: Intervention = { atMs: 2000, do: 'partition', sides: [['n1'], ['n2', 'n3']] }
   expect(bandsAt(9000, [cut, ...(opening.script ?? [])])).toEqual([['S1 cut off', 2000, 8550]])
 })
 
-test('the same once more takes the place of what was, and naught ends it', () => {
+test('replaces a fault when it is set again, and ends it when it is set to zero', () => {
   expect(
     bandsAt(6000, [
       { atMs: 1000, do: 'skew', node: 'n1', offsetMs: 100 },
@@ -111,7 +111,7 @@ test('the same once more takes the place of what was, and naught ends it', () =>
   ])
 })
 
-test('what did not apply is no fault', () => {
+test('has no band for an intervention that did not apply', () => {
   expect(
     bandsAt(6000, [
       { atMs: 1000, do: 'crash', node: 'n1' },
@@ -120,7 +120,7 @@ test('what did not apply is no fault', () => {
   ).toEqual([['S1 down', 1000, Infinity]])
 })
 
-test('what a server would be like is no fault while it is down', () => {
+test('has no band for slowness while the server is down', () => {
   expect(
     bandsAt(6000, [
       { atMs: 1000, do: 'crash', node: 'n1' },
@@ -130,7 +130,7 @@ test('what a server would be like is no fault while it is down', () => {
   ).toEqual([['S1 down', 1000, Infinity]])
 })
 
-test('nor is it slow while it is paused, but its disk is full', () => {
+test('hides slowness while a server is paused, but shows a full disk', () => {
   expect(
     bandsAt(6000, [
       { atMs: 1000, do: 'pause', node: 'n1' },
@@ -141,8 +141,8 @@ test('nor is it slow while it is paused, but its disk is full', () => {
   ).toEqual(['S1 paused', expect.stringContaining('disk')])
 })
 
-test('a moment before one that was asked for is told without what comes after it', () => {
-  const run = played()
-  expect(bandsOf(run, at(run, 9000))).toHaveLength(1)
-  expect(bandsOf(run, at(run, 3000))).toEqual([])
+test('omits later faults when queried for an earlier moment', () => {
+  const run = runToEnd()
+  expect(getFaultBands(run, at(run, 9000))).toHaveLength(1)
+  expect(getFaultBands(run, at(run, 3000))).toEqual([])
 })

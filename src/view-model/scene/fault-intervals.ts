@@ -9,267 +9,296 @@ import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Moment, Timeline } from '../../core/engine/timeline.ts'
 import { isSelfCrash, type TraceEvent } from '../../core/engine/trace.ts'
-import { onBand } from './strings.ts'
-import { listOf, nameOf } from './display-names.ts'
-import { switches } from './fault-strings.ts'
+import { bandStrings } from './strings.ts'
+import { formatList, getNodeName } from './display-names.ts'
+import { toggleFaultStrings } from './fault-strings.ts'
 import { describeIntervention } from './intervention-labels.ts'
 
-/** Something went wrong for a while; Infinity: to the end. */
-interface Band {
+/** A labeled time span during which a fault was active. `to` is `Infinity` if it has not ended. */
+interface FaultBand {
   readonly text: string
   readonly from: Micros
   readonly to: Micros
 }
 
-/** A fault that lasts, and of what: by that its end, or the same once more, is found. */
-interface Kind {
+/** The identity of a lasting fault, used to find the event that ends or replaces it. */
+interface FaultKey {
   readonly kind: string
   readonly nodes: readonly NodeId[]
-  /** Whoever heals the network, or all links of these nodes, ends it. */
-  readonly isHealed?: boolean
+  /** True if a `heal` of the network or of these nodes' links ends the fault. */
+  readonly isHealable?: boolean
 }
 
-/** What began, and what it is about. */
-interface Begun extends Kind {
+interface FaultStart extends FaultKey {
   readonly text: string
-  /** Who cannot reach whom: of a link that is cut, one on each side. */
+  /** The groups that cannot reach each other. A cut link has one node on each side. */
   readonly sides?: readonly (readonly NodeId[])[]
 }
 
-export interface Lasting extends Band, Begun {
-  /** The line of the script that did it; undefined: nobody did. */
-  readonly line: Intervention | undefined
-  /** The trace ids of its beginning and of its end; Infinity while it lasts. */
-  readonly event: number
+/** A lasting fault of a run, with its start and end. */
+export interface FaultInterval extends FaultBand, FaultStart {
+  /** The intervention that caused the fault, or `undefined` for a crash that the script did not cause. */
+  readonly intervention: Intervention | undefined
+  /** Trace ids of the start and end events. `endedBy` is `Infinity` while the fault is active. */
+  readonly startedBy: number
   readonly endedBy: number
 }
 
-/** The plan and the trace of a run. */
-interface Story {
+interface RunTrace {
   readonly plan: Plan
   readonly trace: readonly TraceEvent[]
 }
 
-/** All faults that last among the first `count` events of a run, in the order in which they began: the same object until there is news. */
-export const lastingIn = ({ plan, trace }: Story, count: number): readonly Lasting[] =>
-  lastingOf(faultEvents(trace, count), plan)
+/** Returns the lasting faults in a run's first `count` events, by start time. The array is reused if unchanged. */
+export const getFaultIntervals = ({ plan, trace }: RunTrace, count: number): readonly FaultInterval[] =>
+  buildFaultIntervals(getFaultEvents(trace, count), plan)
 
-const lastingOf = memoizeWeak((events: readonly TraceEvent[], plan: Plan): readonly Lasting[] => {
-  const all: Lasting[] = []
+const buildFaultIntervals = memoizeWeak((events: readonly TraceEvent[], plan: Plan): readonly FaultInterval[] => {
+  const intervals: FaultInterval[] = []
   for (const event of events) {
-    const line = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
-    const { ends, begins } = effectOf(event, line, plan)
-    all.forEach((each, i) => {
-      if (each.to === Infinity && ends(each)) all[i] = { ...each, to: event.at, endedBy: event.id }
+    const intervention = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
+    const { ends, begins } = getTransition(event, intervention, plan)
+    intervals.forEach((interval, i) => {
+      if (interval.to === Infinity && ends(interval)) intervals[i] = { ...interval, to: event.at, endedBy: event.id }
     })
-    if (begins) all.push({ ...begins, line, from: event.at, to: Infinity, event: event.id, endedBy: Infinity })
+    if (begins)
+      intervals.push({ ...begins, intervention, from: event.at, to: Infinity, startedBy: event.id, endedBy: Infinity })
   }
-  return all
+  return intervals
 })
 
-/** What went wrong in a run up to a moment, and for how long. Faults of an instant are no bands. */
-export function bandsOf({ timeline }: { readonly timeline: Timeline }, moment: Moment): readonly Band[] {
-  const bands: Lasting[] = []
-  for (const each of lastingIn(timeline, timeline.traceCount(moment))) {
-    // What takes the place of the same goes on with it.
-    const place = bands.findIndex(({ kind, text, to }) => to === each.from && kind === each.kind && text === each.text)
-    bands.splice(place < 0 ? bands.length : place, 1, { ...each, from: bands[place]?.from ?? each.from })
+/** Returns the timeline bands for the lasting faults up to `moment`. Instantaneous faults have no band. */
+export function getFaultBands({ timeline }: { readonly timeline: Timeline }, moment: Moment): readonly FaultBand[] {
+  const bands: FaultInterval[] = []
+  for (const interval of getFaultIntervals(timeline, timeline.traceCount(moment))) {
+    // A fault that replaces an identical one continues its band.
+    const index = bands.findIndex(
+      ({ kind, text, to }) => to === interval.from && kind === interval.kind && text === interval.text,
+    )
+    bands.splice(index < 0 ? bands.length : index, 1, { ...interval, from: bands[index]?.from ?? interval.from })
   }
-  return bands.filter((band) => !isVain(band, bands)).map(({ text, from, to }) => ({ text, from, to }))
+  return bands.filter((band) => !isAlwaysMasked(band, bands)).map(({ text, from, to }) => ({ text, from, to }))
 }
 
-// ---------------------------------------------------------------- servers that do nothing
+/** The reason why a server is not running. */
+export type InactiveState = 'down' | 'paused'
 
-/** Why a server does nothing. */
-export type Rest = 'down' | 'paused'
+const toInactiveState = ({ kind }: FaultKey): InactiveState | undefined =>
+  kind === 'down' || kind === 'paused' ? kind : undefined
 
-const restOf = ({ kind }: Kind): Rest | undefined => (kind === 'down' || kind === 'paused' ? kind : undefined)
-
-/** What such a line sets of a server does not show while it rests. */
-export function isHidden(kind: InterventionKind | undefined, rest: Rest | undefined): boolean {
+/** Returns true if an intervention of this kind has no visible effect while the server is in `state`. */
+export function isFaultMasked(kind: InterventionKind | undefined, state: InactiveState | undefined): boolean {
   const lasts = kind && getInterventionTraits(kind).lasting
-  return rest !== undefined && !!lasts && 'hiddenWhile' in lasts && lasts.hiddenWhile.includes(rest)
+  return state !== undefined && !!lasts && 'hiddenWhile' in lasts && lasts.hiddenWhile.includes(state)
 }
 
-/** A server that is down or paused all the while is not slow. */
-const isVain = ({ line, nodes: [node], from, to }: Lasting, bands: readonly Lasting[]): boolean =>
+/** Returns true if a fault never had an effect, such as slowness while the server was down the whole time. */
+const isAlwaysMasked = (
+  { intervention, nodes: [node], from, to }: FaultInterval,
+  bands: readonly FaultInterval[],
+): boolean =>
   bands.some(
-    (other) => isHidden(line?.do, restOf(other)) && other.nodes[0] === node && other.from <= from && to <= other.to,
+    (other) =>
+      isFaultMasked(intervention?.do, toInactiveState(other)) &&
+      other.nodes[0] === node &&
+      other.from <= from &&
+      to <= other.to,
   )
 
-/** Whether it lasted when this event came. */
-export const isOpenAt = ({ event, endedBy }: Lasting, id: number): boolean => event < id && id <= endedBy
+/** Returns true if the fault was active when the trace event `id` occurred. */
+export const isFaultActiveAt = ({ startedBy, endedBy }: FaultInterval, id: number): boolean =>
+  startedBy < id && id <= endedBy
 
-/** Whether a server was down or paused when this event came. */
-export function restAt(lasting: readonly Lasting[], node: NodeId | undefined, id: number): Rest | undefined {
-  const rest = lasting.find((each) => restOf(each) && each.nodes[0] === node && isOpenAt(each, id))
-  return rest && restOf(rest)
+/** Returns `down` or `paused` if the server was in that state at trace event `id`, and `undefined` otherwise. */
+export function getInactiveStateAt(
+  intervals: readonly FaultInterval[],
+  node: NodeId | undefined,
+  id: number,
+): InactiveState | undefined {
+  const found = intervals.find(
+    (interval) => toInactiveState(interval) && interval.nodes[0] === node && isFaultActiveAt(interval, id),
+  )
+  return found && toInactiveState(found)
 }
 
-// ---------------------------------------------------------------- who cannot reach whom
-
-/** A partition, or a cut between two nodes, while it lasts. */
-export interface Split extends Lasting {
+/** The time span of a partition or of a cut link. */
+export interface PartitionInterval extends FaultInterval {
   readonly sides: readonly (readonly NodeId[])[]
-  /** A single link, while the others stay. */
+  /** True for a single cut link, false for a partition. */
   readonly isCut: boolean
 }
 
-export const splitsIn = memoizeWeak((lasting: readonly Lasting[]): readonly Split[] =>
-  lasting.flatMap((each) => (each.sides ? [{ ...each, sides: each.sides, isCut: each.kind !== 'partition' }] : [])),
+export const getPartitionIntervals = memoizeWeak((intervals: readonly FaultInterval[]): readonly PartitionInterval[] =>
+  intervals.flatMap((interval) =>
+    interval.sides ? [{ ...interval, sides: interval.sides, isCut: interval.kind !== 'partition' }] : [],
+  ),
 )
 
-/** When nobody whom these have parted is apart any more: a cut that another one takes over has not healed. */
-export function togetherAt(
-  some: readonly Split[],
-  all: readonly Split[],
-  at = Math.max(...some.map(({ to }) => to)),
+/** Returns when the nodes separated by `partitions` are reconnected, allowing for overlapping partitions. */
+export function getReconnectTime(
+  partitions: readonly PartitionInterval[],
+  all: readonly PartitionInterval[],
+  at = Math.max(...partitions.map(({ to }) => to)),
 ): Micros {
-  const over = all.find(({ from, to, sides }) => from <= at && at < to && some.some(isParted(sides)))
-  return over ? togetherAt(some, all, over.to) : at
+  const overlapping = all.find(
+    ({ from, to, sides }) => from <= at && at < to && partitions.some(separatesSamePair(sides)),
+  )
+  return overlapping ? getReconnectTime(partitions, all, overlapping.to) : at
 }
 
-/** Somebody on one side of it is apart from somebody on another by these sides, too. */
-const isParted =
-  (others: Split['sides']) =>
-  ({ sides }: Split): boolean => {
-    const sideOf = new Map(others.flatMap((side, place) => side.map((node) => [node, place] as const)))
+/** Returns a predicate that tests whether a partition separates two nodes that `others` also separates. */
+const separatesSamePair =
+  (others: PartitionInterval['sides']) =>
+  ({ sides }: PartitionInterval): boolean => {
+    const sideOf = new Map(others.flatMap((side, index) => side.map((node) => [node, index] as const)))
     const found = sides.map((side) => side.flatMap((node) => sideOf.get(node) ?? []))
     return found.filter((side) => side.length > 0).length > 1 && new Set(found.flat()).size > 1
   }
 
-/** The trace tells who was met, side by side in the order of the line: `@leader` is somebody there. */
-function sidesOf(nodes: readonly NodeId[], sides: readonly (readonly string[])[]): Split['sides'] {
-  let taken = 0
-  return sides.map((side) => nodes.slice(taken, (taken += side.length)))
+/** Regroups the trace's flat list of nodes into sides. The trace has selectors such as `@leader` already resolved. */
+function resolveSides(nodes: readonly NodeId[], sides: readonly (readonly string[])[]): PartitionInterval['sides'] {
+  let offset = 0
+  return sides.map((side) => nodes.slice(offset, (offset += side.length)))
 }
 
-// ---------------------------------------------------------------- what begins and ends them
-
-interface Effect {
-  readonly ends: (lasting: Kind) => boolean
-  readonly begins?: Begun
+interface FaultTransition {
+  readonly ends: (fault: FaultKey) => boolean
+  readonly begins?: FaultStart
 }
 
-const nothing: Effect = { ends: () => false }
+const NO_TRANSITION: FaultTransition = { ends: () => false }
 
-function effectOf(event: TraceEvent, line: Intervention | undefined, plan: Plan): Effect {
-  if (event.kind === 'start') return { ends: isAbsence(event.node) }
-  if (event.kind === 'note') return goesDown(event.node, plan)
-  return line && event.kind === 'script' ? effectOfLine(line, event.nodes, plan) : nothing
+function getTransition(event: TraceEvent, intervention: Intervention | undefined, plan: Plan): FaultTransition {
+  if (event.kind === 'start') return { ends: isInactiveFault(event.node) }
+  if (event.kind === 'note') return getCrashTransition(event.node, plan)
+  return intervention && event.kind === 'script'
+    ? getInterventionTransition(intervention, event.nodes, plan)
+    : NO_TRANSITION
 }
 
-function effectOfLine(line: Intervention, nodes: readonly NodeId[], plan: Plan): Effect {
+function getInterventionTransition(intervention: Intervention, nodes: readonly NodeId[], plan: Plan): FaultTransition {
   const [node = ''] = nodes
-  switch (line.do) {
+  switch (intervention.do) {
     case 'partition': {
-      const sides = sidesOf(nodes, line.sides)
-      const there = sides.filter(({ length }) => length > 0)
+      const sides = resolveSides(nodes, intervention.sides)
+      const nonEmpty = sides.filter(({ length }) => length > 0)
       return {
         ends: ({ kind }) => kind === 'partition',
-        ...(there.length > 1 && {
-          begins: { kind: 'partition', nodes, text: splitText(there, plan), sides },
+        ...(nonEmpty.length > 1 && {
+          begins: { kind: 'partition', nodes, text: describePartition(nonEmpty, plan), sides },
         }),
       }
     }
     case 'heal':
       return {
-        ends: ({ kind, nodes: ends, isHealed }) =>
-          (isHealed && !line.partitionOnly && nodes.every((id) => ends.includes(id))) ||
+        ends: ({ kind, nodes: ends, isHealable }) =>
+          (isHealable && !intervention.partitionOnly && nodes.every((id) => ends.includes(id))) ||
           (kind === 'partition' && nodes.length === 0) ||
-          (kind === 'paused' && line.all === true),
+          (kind === 'paused' && intervention.all === true),
       }
     case 'crash':
-      return goesDown(node, plan)
+      return getCrashTransition(node, plan)
     case 'pause':
       return {
-        ends: isOf('paused', nodes),
-        begins: { kind: 'paused', nodes, text: onBand.paused({ node: nameOf(plan, node) }) },
+        ends: matchesFault('paused', nodes),
+        begins: { kind: 'paused', nodes, text: bandStrings.paused({ node: getNodeName(plan, node) }) },
       }
     case 'resume':
-      return { ends: isOf('paused', nodes) }
+      return { ends: matchesFault('paused', nodes) }
     case 'remove':
       return {
-        ends: isAbsence(node),
-        begins: { kind: 'down', nodes, text: onBand.removed({ node: nameOf(plan, node) }) },
+        ends: isInactiveFault(node),
+        begins: { kind: 'down', nodes, text: bandStrings.removed({ node: getNodeName(plan, node) }) },
       }
     case 'add':
-      return { ends: isAbsence(node) }
+      return { ends: isInactiveFault(node) }
     default:
-      return setBy(line, nodes, plan)
+      return getSettingTransition(intervention, nodes, plan)
   }
 }
 
-/** Once more takes the place of what was. */
-function setBy(line: Intervention, nodes: readonly NodeId[], plan: Plan): Effect {
-  const { lasting: lasts, target: to } = getInterventionTraits(line.do)
-  if (!lasts) return nothing
-  const kind = kindOf(line)
+/** Returns the transition for a fault that is set to a value. A new value replaces the previous one. */
+function getSettingTransition(intervention: Intervention, nodes: readonly NodeId[], plan: Plan): FaultTransition {
+  const { lasting, target } = getInterventionTraits(intervention.do)
+  if (!lasting) return NO_TRANSITION
+  const kind = getFaultKind(intervention)
   return {
-    ends: isOf(kind, nodes),
-    ...(lasts.isActive(line) && {
+    ends: matchesFault(kind, nodes),
+    ...(lasting.isActive(intervention) && {
       begins: {
         kind,
         nodes,
-        text: isToggleFault(line)
-          ? onBand.switched({ node: nameOf(plan, nodes[0] ?? ''), state: switches[line.do].state() })
-          : describeIntervention(line, plan),
-        isHealed: to === 'link',
-        ...(line.do === 'cut' && line.type === undefined && { sides: nodes.map((id) => [id]) }),
+        text: isToggleFault(intervention)
+          ? bandStrings.switched({
+              node: getNodeName(plan, nodes[0] ?? ''),
+              state: toggleFaultStrings[intervention.do].state(),
+            })
+          : describeIntervention(intervention, plan),
+        isHealable: target === 'link',
+        ...(intervention.do === 'cut' && intervention.type === undefined && { sides: nodes.map((id) => [id]) }),
       },
     }),
   }
 }
 
-/** What is set of a link is set of one kind of message, and of one way, by itself. */
-const kindOf = (line: Intervention): string =>
-  [line.do, 'type' in line ? line.type : '', 'oneWay' in line && line.oneWay === true].join(' ')
+/** Returns the kind key of a fault. Link faults with a different message type or direction are independent. */
+const getFaultKind = (intervention: Intervention): string =>
+  [
+    intervention.do,
+    'type' in intervention ? intervention.type : '',
+    'oneWay' in intervention && intervention.oneWay === true,
+  ].join(' ')
 
-const isOf = (kind: string, nodes: readonly NodeId[]) => (lasting: Kind) =>
-  lasting.kind === kind && String(lasting.nodes) === String(nodes)
+const matchesFault = (kind: string, nodes: readonly NodeId[]) => (fault: FaultKey) =>
+  fault.kind === kind && String(fault.nodes) === String(nodes)
 
-const isAbsence = (node: NodeId) => (lasting: Kind) => restOf(lasting) !== undefined && lasting.nodes[0] === node
+const isInactiveFault = (node: NodeId) => (fault: FaultKey) =>
+  toInactiveState(fault) !== undefined && fault.nodes[0] === node
 
-const goesDown = (node: NodeId, plan: Plan): Effect => ({
-  ends: isAbsence(node),
-  begins: { kind: 'down', nodes: [node], text: onBand.down({ node: nameOf(plan, node) }) },
+const getCrashTransition = (node: NodeId, plan: Plan): FaultTransition => ({
+  ends: isInactiveFault(node),
+  begins: { kind: 'down', nodes: [node], text: bandStrings.down({ node: getNodeName(plan, node) }) },
 })
 
-/** `S1 cut off` where it is alone, or with clients only, and no server reaches both sides; else the sides, by their servers if they have any. */
-function splitText(sides: readonly (readonly string[])[], plan: Plan): string {
+/** Describes a partition as `S1 cut off` if it isolates a single node, and otherwise by listing its sides. */
+function describePartition(sides: readonly (readonly string[])[], plan: Plan): string {
   const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
   const servers = sides.map((side) => {
     const own = side.filter((id) => !clients.has(id))
-    return (own.length > 0 ? own : side).map((id) => nameOf(plan, id))
+    return (own.length > 0 ? own : side).map((id) => getNodeName(plan, id))
   })
-  const alone = servers.filter((side) => side.length === 1)
-  const [only] = alone
+  const singletons = servers.filter((side) => side.length === 1)
+  const [only] = singletons
   const named = sides.flat().filter((id) => !clients.has(id))
-  const isWhole = named.length === plan.nodes.length - clients.size
-  if (isWhole && servers.length === 2 && alone.length === 1 && only?.[0] !== undefined)
-    return onBand.cutOff({ node: only[0] })
-  return servers.map((side) => listOf(side)).join(' | ')
+  const coversAllServers = named.length === plan.nodes.length - clients.size
+  if (coversAllServers && servers.length === 2 && singletons.length === 1 && only?.[0] !== undefined)
+    return bandStrings.cutOff({ node: only[0] })
+  return servers.map((side) => formatList(side)).join(' | ')
 }
 
-/** Events that may begin or end a fault; those that were found need not be looked for again. */
-interface Found {
-  seen: number
+/** Incremental index of the events that can start or end a fault. */
+interface FaultEventCache {
+  scanned: number
   readonly events: TraceEvent[]
-  /** Those that were asked for last. */
+  /** The most recent result, reused to keep its identity stable. */
   last: readonly TraceEvent[]
 }
-const foundIn = memoizeWeak((_trace: readonly TraceEvent[]): Found => ({ seen: 0, events: [], last: [] }))
+const getFaultEventCache = memoizeWeak((_trace: readonly TraceEvent[]): FaultEventCache => ({
+  scanned: 0,
+  events: [],
+  last: [],
+}))
 
-/** Among the first `count`; the same object as long as there are no others. */
-export function faultEvents(trace: readonly TraceEvent[], count: number): readonly TraceEvent[] {
-  const found = foundIn(trace)
-  for (; found.seen < Math.min(count, trace.length); found.seen++) {
-    const event = trace[found.seen]
+/** Returns the fault events among the first `count` events. Returns the same array until they change. */
+export function getFaultEvents(trace: readonly TraceEvent[], count: number): readonly TraceEvent[] {
+  const cache = getFaultEventCache(trace)
+  for (; cache.scanned < Math.min(count, trace.length); cache.scanned++) {
+    const event = trace[cache.scanned]
     if (!event) continue
     const isFault = event.kind === 'script' || (event.kind === 'start' && event.again) || isSelfCrash(event)
-    if (isFault) found.events.push(event)
+    if (isFault) cache.events.push(event)
   }
-  const events = found.events.filter(({ id }) => id < count)
-  if (events.length !== found.last.length) found.last = events
-  return found.last
+  const events = cache.events.filter(({ id }) => id < count)
+  if (events.length !== cache.last.length) cache.last = events
+  return cache.last
 }

@@ -1,32 +1,32 @@
 import type { ToggleFaultKind } from '../../core/engine/interventions.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 
-interface SwitchWords {
-  /** How the node is: on the stage, in the panel and on the timeline. */
+interface ToggleFaultStrings {
+  /** The node's status, as shown on the stage, in the panel and on the timeline. */
   state(): string
-  /** In its menu. */
+  /** Items and hints in the node's menu. */
   start(): string
   startHint(): string
   end(): string
   endHint(): string
-  /** As a line of the script. */
-  toStart(of: { readonly node: string }): string
-  toEnd(of: { readonly node: string }): string
-  /** As what happened then. */
-  started(of: { readonly node: string }): string
-  ended(of: { readonly node: string }): string
+  /** Labels of the intervention in the script. */
+  startAction(params: { readonly node: string }): string
+  endAction(params: { readonly node: string }): string
+  /** Descriptions of the event in the trace. */
+  started(params: { readonly node: string }): string
+  ended(params: { readonly node: string }): string
 }
 
-/** All that is said of the faults that a node is switched into and out of. */
-export const switches: Readonly<Record<ToggleFaultKind, SwitchWords>> = {
+/** UI strings for each on/off node fault. */
+export const toggleFaultStrings: Readonly<Record<ToggleFaultKind, ToggleFaultStrings>> = {
   diskFull: defineStrings('disk-full', {
     state: 'disk full',
     start: 'Fill the disk',
     startHint: 'It cannot store anything.',
     end: 'Free the disk',
     endHint: 'It can store again.',
-    toStart: 'Fill the disk of {node}',
-    toEnd: 'Free the disk of {node}',
+    startAction: 'Fill the disk of {node}',
+    endAction: 'Free the disk of {node}',
     started: 'The disk of {node} is full.',
     ended: 'The disk of {node} has room.',
   }),
@@ -36,8 +36,8 @@ export const switches: Readonly<Record<ToggleFaultKind, SwitchWords>> = {
     startHint: 'A crash goes back to what was synced last.',
     end: 'Sync the disk again',
     endHint: 'What is stored survives a crash.',
-    toStart: '{node} stops waiting for its disk',
-    toEnd: '{node} waits for its disk again',
+    startAction: '{node} stops waiting for its disk',
+    endAction: '{node} waits for its disk again',
     started: '{node} stops waiting for its disk.',
     ended: '{node} waits for its disk.',
   }),

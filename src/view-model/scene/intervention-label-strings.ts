@@ -1,6 +1,6 @@
 import { defineStrings } from '../../lib/i18n.ts'
 
-/** Lines of the script, and what clients and operators ask for. */
+/** UI strings for interventions, client requests and operator commands. */
 export const strings = defineStrings('orders', {
   crash: 'Crash {node}',
   restart: 'Restart {node}',
@@ -18,11 +18,11 @@ export const strings = defineStrings('orders', {
   partition: 'Partition {sides}',
   cut: 'Cut {link}',
   noLoss: 'No more loss on {link}',
-  lose: 'Lose {share} on {link}',
+  setLoss: 'Lose {share} on {link}',
   linkAtFullSpeed: '{link} at full speed',
   slowLink: 'Slow {link} by {time}',
-  fullWidth: '{link} at full bandwidth',
-  narrow: 'Narrow {link} to {bandwidth}',
+  fullBandwidth: '{link} at full bandwidth',
+  limitBandwidth: 'Narrow {link} to {bandwidth}',
   healAll: 'Heal everything, restart everyone',
   healLink: 'Heal {link}',
   healLinks: 'Heal all links of {node}',
@@ -36,12 +36,12 @@ export const strings = defineStrings('orders', {
   release: 'Deliver {message}',
   tamper: 'Tamper with {message}',
   request: '{node}: {request}',
-  asks: '{node} asks: {request}',
+  readOnlyRequest: '{node} asks: {request}',
   setKnob: 'Set “{knob}” to {value}',
-  switchOn: 'Switch on: {rule}',
-  switchOff: 'Switch off: {rule}',
+  enableRule: 'Switch on: {rule}',
+  disableRule: 'Switch off: {rule}',
 
-  // What is asked for.
+  // Requests.
   write: 'write {value}',
   read: 'read',
   readKey: 'read {key}',
@@ -66,13 +66,13 @@ export const strings = defineStrings('orders', {
   anybody: 'anybody',
   nobody: 'nobody',
 
-  // What a transaction does.
+  // Transaction operations.
   reads: 'reads {rows}',
   finds: 'finds {rows}',
   writes: 'writes {rows}',
   appends: 'appends {rows}',
 
-  // What these are about.
+  // Targets of interventions.
   linkFor: '{link} for {type}',
   anyMessage: 'message',
   sentMessage: '{message}, sent at {time}',

@@ -3,151 +3,161 @@ import { isToggleFault, type Intervention } from '../../core/engine/intervention
 import type { Plan } from '../../core/engine/plan.ts'
 import { isLifecycleIntervention } from '../../core/engine/user-edits.ts'
 import { translate } from '../../lib/i18n.ts'
-import { listOf, nameOf, timerText, timeText } from './display-names.ts'
-import { switches } from './fault-strings.ts'
-import { requestText } from './requests.ts'
+import { formatList, getNodeName, camelCaseToWords, formatTime } from './display-names.ts'
+import { toggleFaultStrings } from './fault-strings.ts'
+import { formatRequest } from './format-requests.ts'
 import { strings } from './intervention-label-strings.ts'
-import { strings as sceneSays } from './strings.ts'
+import { strings as sceneStrings } from './strings.ts'
 
-const msText = (ms: number) =>
-  Math.abs(ms) >= 1000 ? sceneSays.seconds({ number: ms / 1000 }) : sceneSays.milliseconds({ number: ms })
-const signed = (ms: number) => `${ms < 0 ? '−' : '+'}${msText(Math.abs(ms))}`
+const formatMs = (ms: number) =>
+  Math.abs(ms) >= 1000 ? sceneStrings.seconds({ number: ms / 1000 }) : sceneStrings.milliseconds({ number: ms })
+const formatSignedMs = (ms: number) => `${ms < 0 ? '−' : '+'}${formatMs(Math.abs(ms))}`
 
-/** A line of the script as an order: `Crash S1`, `Cut S1 from S2`. */
-export function describeIntervention(line: Intervention, plan: Plan): string {
-  const name = (id: string) => nameOf(plan, id)
-  if (isToggleFault(line)) return switches[line.do][line.on ? 'toStart' : 'toEnd']({ node: name(line.node) })
-  switch (line.do) {
+/** Returns an imperative label for an intervention: `Crash S1`, `Cut S1 ↔ S2`. */
+export function describeIntervention(intervention: Intervention, plan: Plan): string {
+  const name = (id: string) => getNodeName(plan, id)
+  if (isToggleFault(intervention))
+    return toggleFaultStrings[intervention.do][intervention.on ? 'startAction' : 'endAction']({
+      node: name(intervention.node),
+    })
+  switch (intervention.do) {
     case 'crash':
-      return strings.crash({ node: name(line.node) })
+      return strings.crash({ node: name(intervention.node) })
     case 'restart':
-      return strings.restart({ node: name(line.node) })
+      return strings.restart({ node: name(intervention.node) })
     case 'wipe':
-      return strings.wipe({ node: name(line.node) })
+      return strings.wipe({ node: name(intervention.node) })
     case 'pause':
-      return strings.pause({ node: name(line.node) })
+      return strings.pause({ node: name(intervention.node) })
     case 'resume':
-      return strings.resume({ node: name(line.node) })
+      return strings.resume({ node: name(intervention.node) })
     case 'slow':
-      return line.delayMs === 0
-        ? strings.fullSpeed({ node: name(line.node) })
-        : strings.slow({ node: name(line.node), time: msText(line.delayMs) })
+      return intervention.delayMs === 0
+        ? strings.fullSpeed({ node: name(intervention.node) })
+        : strings.slow({ node: name(intervention.node), time: formatMs(intervention.delayMs) })
     case 'skew':
-      return strings.skew({ node: name(line.node), offset: signed(line.offsetMs) })
+      return strings.skew({ node: name(intervention.node), offset: formatSignedMs(intervention.offsetMs) })
     case 'drift':
-      return strings.drift({ node: name(line.node), number: line.driftPpm })
+      return strings.drift({ node: name(intervention.node), number: intervention.driftPpm })
     case 'timeout':
-      return strings.timeout({ node: name(line.node), timer: timerText(line.timer) })
+      return strings.timeout({ node: name(intervention.node), timer: camelCaseToWords(intervention.timer) })
     case 'add':
-      return strings.addNode({ node: name(line.node) })
+      return strings.addNode({ node: name(intervention.node) })
     case 'remove':
-      return strings.remove({ node: name(line.node) })
+      return strings.remove({ node: name(intervention.node) })
     case 'partition':
       return strings.partition({
-        sides: line.sides.map((side) => listOf(side.map(name)) || strings.nobody()).join(' | '),
+        sides: intervention.sides.map((side) => formatList(side.map(name)) || strings.nobody()).join(' | '),
       })
     case 'cut':
-      return strings.cut({ link: linkText(line, plan) })
+      return strings.cut({ link: formatLink(intervention, plan) })
     case 'lossy':
-      return line.pct === 0
-        ? strings.noLoss({ link: linkText(line, plan) })
-        : strings.lose({ share: sceneSays.percent({ number: line.pct }), link: linkText(line, plan) })
+      return intervention.pct === 0
+        ? strings.noLoss({ link: formatLink(intervention, plan) })
+        : strings.setLoss({
+            share: sceneStrings.percent({ number: intervention.pct }),
+            link: formatLink(intervention, plan),
+          })
     case 'slowLink':
-      return line.delayMs === 0
-        ? strings.linkAtFullSpeed({ link: linkText(line, plan) })
-        : strings.slowLink({ link: linkText(line, plan), time: msText(line.delayMs) })
+      return intervention.delayMs === 0
+        ? strings.linkAtFullSpeed({ link: formatLink(intervention, plan) })
+        : strings.slowLink({ link: formatLink(intervention, plan), time: formatMs(intervention.delayMs) })
     case 'bandwidth':
-      return line.kbps === null
-        ? strings.fullWidth({ link: linkText(line, plan) })
-        : strings.narrow({
-            link: linkText(line, plan),
-            bandwidth: sceneSays.bandwidth({ number: line.kbps }),
+      return intervention.kbps === null
+        ? strings.fullBandwidth({ link: formatLink(intervention, plan) })
+        : strings.limitBandwidth({
+            link: formatLink(intervention, plan),
+            bandwidth: sceneStrings.bandwidth({ number: intervention.kbps }),
           })
     case 'heal': {
-      if (line.partitionOnly) return strings.healPartition()
-      const [end, other] = [line.from, line.to].flatMap((id) => id ?? [])
-      if (end === undefined) return line.all ? strings.healAll() : strings.heal()
-      const act =
+      if (intervention.partitionOnly) return strings.healPartition()
+      const [end, other] = [intervention.from, intervention.to].flatMap((id) => id ?? [])
+      if (end === undefined) return intervention.all ? strings.healAll() : strings.heal()
+      const label =
         other === undefined
           ? strings.healLinks({ node: name(end) })
           : strings.healLink({ link: `${name(end)} ↔ ${name(other)}` })
-      return line.all ? strings.andRestart({ act }) : act
+      return intervention.all ? strings.andRestart({ act: label }) : label
     }
     case 'drop':
-      return strings.drop({ message: messageText(line, plan) })
+      return strings.drop({ message: formatMessageTarget(intervention, plan) })
     case 'duplicate':
-      return strings.duplicate({ message: messageText(line, plan) })
+      return strings.duplicate({ message: formatMessageTarget(intervention, plan) })
     case 'hold': {
-      const message = messageText(line, plan)
-      return line.forMs === undefined
+      const message = formatMessageTarget(intervention, plan)
+      return intervention.forMs === undefined
         ? strings.hold({ message })
-        : strings.holdFor({ message, time: msText(line.forMs) })
+        : strings.holdFor({ message, time: formatMs(intervention.forMs) })
     }
     case 'release':
-      return strings.release({ message: messageText(line, plan) })
+      return strings.release({ message: formatMessageTarget(intervention, plan) })
     case 'tamper':
-      return strings.tamper({ message: messageText(line, plan) })
+      return strings.tamper({ message: formatMessageTarget(intervention, plan) })
     case 'op': {
-      const request = requestText(line, plan)
-      return line.client === undefined
-        ? strings.request({ node: name(line.node ?? ''), request })
-        : strings.asks({ node: name(line.client), request })
+      const request = formatRequest(intervention, plan)
+      return intervention.client === undefined
+        ? strings.request({ node: name(intervention.node ?? ''), request })
+        : strings.readOnlyRequest({ node: name(intervention.client), request })
     }
     case 'set': {
       const { knobs, rules } = plan.protocol
-      const knob = knobs[line.knob ?? '']
-      if (knob) return strings.setKnob({ knob: knobName(knob), value: settingText(knob, line.value) })
-      const rule = translate(rules.find((one) => one.id === line.rule)?.title ?? line.rule ?? '')
-      return line.on ? strings.switchOn({ rule }) : strings.switchOff({ rule })
+      const knob = knobs[intervention.knob ?? '']
+      if (knob)
+        return strings.setKnob({ knob: getKnobName(knob), value: formatKnobValueWithUnit(knob, intervention.value) })
+      const rule = translate(
+        rules.find((safetyRule) => safetyRule.id === intervention.rule)?.title ?? intervention.rule ?? '',
+      )
+      return intervention.on ? strings.enableRule({ rule }) : strings.disableRule({ rule })
     }
   }
 }
 
-/** Several lines as one label: `Crash S2, S3 and S4`, `Cut S1 ↔ S2 and 3 more at the same time`. They must have the same time. */
-export function describeInterventions(lines: readonly Intervention[], plan: Plan): string {
-  const [first, ...others] = lines
+/** Returns one label for simultaneous interventions, such as `Crash S2, S3 and S4`. */
+export function describeInterventions(interventions: readonly Intervention[], plan: Plan): string {
+  const [first, ...others] = interventions
   if (!first) return ''
   if (others.length === 0) return describeIntervention(first, plan)
-  const nodes = lines.flatMap((line) => (isLifecycleIntervention(line) && line.do === first.do ? line.node : []))
-  return isLifecycleIntervention(first) && nodes.length === lines.length
-    ? strings[first.do]({ node: listOf(nodes.map((id) => nameOf(plan, id))) })
+  const nodes = interventions.flatMap((intervention) =>
+    isLifecycleIntervention(intervention) && intervention.do === first.do ? intervention.node : [],
+  )
+  return isLifecycleIntervention(first) && nodes.length === interventions.length
+    ? strings[first.do]({ node: formatList(nodes.map((id) => getNodeName(plan, id))) })
     : strings.andMore({ act: describeIntervention(first, plan), count: others.length })
 }
 
-interface LinkLine {
+interface LinkTarget {
   readonly from: string
   readonly to: string
   readonly oneWay?: boolean | undefined
   readonly type?: string | undefined
 }
-type MessageLine = Extract<Intervention, { do: 'drop' | 'duplicate' | 'hold' | 'release' | 'tamper' }>
+type MessageIntervention = Extract<Intervention, { do: 'drop' | 'duplicate' | 'hold' | 'release' | 'tamper' }>
 
-/** `S1 ↔ S2`, `S1 → S2 for vote`. */
-function linkText({ from, to, oneWay, type }: LinkLine, plan: Plan): string {
-  const link = `${nameOf(plan, from)} ${oneWay ? '→' : '↔'} ${nameOf(plan, to)}`
+/** Formats a link as `S1 ↔ S2` or `S1 → S2 for vote`. */
+function formatLink({ from, to, oneWay, type }: LinkTarget, plan: Plan): string {
+  const link = `${getNodeName(plan, from)} ${oneWay ? '→' : '↔'} ${getNodeName(plan, to)}`
   return type ? strings.linkFor({ link, type }) : link
 }
 
-/** `the next vote S1 → S2`. */
-function messageText({ type, from, to, nth, sentAtMs }: MessageLine, plan: Plan): string {
-  const message = `${type ?? strings.anyMessage()} ${nameOf(plan, from)} → ${nameOf(plan, to)}`
-  if (sentAtMs !== undefined) return strings.sentMessage({ message, time: timeText(sentAtMs * 1000, plan) })
+/** Formats the message that an intervention targets: `the next vote S1 → S2`. */
+function formatMessageTarget({ type, from, to, nth, sentAtMs }: MessageIntervention, plan: Plan): string {
+  const message = `${type ?? strings.anyMessage()} ${getNodeName(plan, from)} → ${getNodeName(plan, to)}`
+  if (sentAtMs !== undefined) return strings.sentMessage({ message, time: formatTime(sentAtMs * 1000, plan) })
   return nth === undefined || nth === 1
     ? strings.nextMessage({ message })
     : strings.laterMessage({ message, number: nth })
 }
 
-/** What its label says before it explains, or lists what there is to choose from. */
-export const knobName = ({ label }: Knob): string => translate(label).split(/:| \(/, 1)[0] ?? ''
+/** Returns a knob's label without the explanation that follows a colon or parenthesis. */
+export const getKnobName = ({ label }: Knob): string => translate(label).split(/:| \(/, 1)[0] ?? ''
 
-/** A knob's value with its unit. */
-export function settingText({ unit }: Knob, value: unknown): string {
-  const text = translate(knobText(value))
+export function formatKnobValueWithUnit({ unit }: Knob, value: unknown): string {
+  const text = translate(formatKnobValue(value))
   return unit === undefined ? text : `${text} ${translate(unit)}`
 }
 
-/** A knob's value: `150–300` for a range, `on` for a flag. */
-export function knobText(value: unknown): string {
+/** Formats a knob's value: `150–300` for a range, `on` or `off` for a flag. */
+export function formatKnobValue(value: unknown): string {
   if (Array.isArray(value)) return value.join('–')
   if (typeof value === 'boolean') return value ? strings.on() : strings.off()
   return String(value)

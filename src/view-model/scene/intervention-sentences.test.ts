@@ -5,20 +5,19 @@ import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import { Timeline } from '../../core/engine/timeline.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
-import { narrate } from './narrate.ts'
+import { narrateEvent } from './narrate.ts'
 
-/** What is told of these lines when they are carried out. */
-function told(...script: readonly Intervention[]): readonly string[] {
+function narrateScript(...script: readonly Intervention[]): readonly string[] {
   const plan = createPlan({ ...applyVariant(scenario, 'opening'), script }, protocol)
   const timeline = new Timeline(plan, [])
   timeline.advanceTo(plan.endsAt)
   const { trace } = timeline
-  return trace.filter(({ kind }) => kind === 'script').map((event) => narrate(event, { plan, trace }))
+  return trace.filter(({ kind }) => kind === 'script').map((event) => narrateEvent(event, { plan, trace }))
 }
 
-test('a line mends no more than it says, and says no less than it mends', () => {
+test('describes exactly what each partition, heal, crash and wipe does', () => {
   expect(
-    told(
+    narrateScript(
       { atMs: 100, do: 'partition', sides: [['n1'], ['n2', 'n3', 'c1', 'c2']] },
       { atMs: 200, do: 'heal', from: 'n1' },
       { atMs: 201, do: 'heal', from: 'n1', to: 'n2' },
@@ -42,10 +41,10 @@ test('a line mends no more than it says, and says no less than it mends', () => 
   ])
 })
 
-test('the end of a fault is told as how it is now: there may have been none', () => {
+test('describes a cleared fault by the new state, without implying an earlier fault', () => {
   const link = { from: 'n1', to: 'n2' } as const
   expect(
-    told(
+    narrateScript(
       { atMs: 100, do: 'slow', node: 'n1', delayMs: 0 },
       { atMs: 101, do: 'lossy', ...link, pct: 0 },
       { atMs: 102, do: 'slowLink', ...link, type: 'ship', delayMs: 30 },

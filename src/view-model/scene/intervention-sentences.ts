@@ -6,38 +6,54 @@ import {
 } from '../../core/engine/interventions.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { translate } from '../../lib/i18n.ts'
-import { timerText } from './display-names.ts'
-import type { Rest } from './fault-intervals.ts'
-import { switches } from './fault-strings.ts'
+import { camelCaseToWords } from './display-names.ts'
+import type { InactiveState } from './fault-intervals.ts'
+import { toggleFaultStrings } from './fault-strings.ts'
 import { strings } from './intervention-sentence-strings.ts'
-import { strings as narrates } from './narrate-strings.ts'
-import { knobName, settingText } from './intervention-labels.ts'
-import { requestText } from './requests.ts'
-import { strings as sceneSays } from './strings.ts'
+import { strings as narrateStrings } from './narrate-strings.ts'
+import { getKnobName, formatKnobValueWithUnit } from './intervention-labels.ts'
+import { formatRequest } from './format-requests.ts'
+import { strings as sceneStrings } from './strings.ts'
 
-/** What `narrate.ts` tells itself. */
-type ToldThere = 'crash' | 'restart' | 'wipe' | 'pause' | 'resume' | 'partition' | 'heal'
-type Line = Extract<Intervention, { do: Exclude<InterventionKind, ToldThere> }>
-type LinkLine = InterventionOf<'cut' | 'lossy' | 'slowLink' | 'bandwidth'>
+/** Intervention kinds that `narrate.ts` describes itself. */
+type NarratedElsewhere = 'crash' | 'restart' | 'wipe' | 'pause' | 'resume' | 'partition' | 'heal'
+type NarratedIntervention = Extract<Intervention, { do: Exclude<InterventionKind, NarratedElsewhere> }>
+type LinkIntervention = InterventionOf<'cut' | 'lossy' | 'slowLink' | 'bandwidth'>
 
-const msText = (ms: number) => sceneSays.milliseconds({ number: Math.abs(ms) })
+const formatMs = (ms: number) => sceneStrings.milliseconds({ number: Math.abs(ms) })
 
-/** A line that was carried out, as an event: `The message “verdict” from S1 to S3 is dropped.` Of whom, by name, in the line's order. */
-export function happened(line: Line, [node = '', other = '']: readonly string[], plan: Plan): string {
-  if (isToggleFault(line)) return switches[line.do][line.on ? 'started' : 'ended']({ node })
-  switch (line.do) {
+/**
+ * Returns a sentence for an applied intervention: `The message “verdict” from S1 to S3 is dropped.` The second argument
+ * holds the display names of its targets, in order.
+ */
+export function narrateIntervention(
+  intervention: NarratedIntervention,
+  [node = '', other = '']: readonly string[],
+  plan: Plan,
+): string {
+  if (isToggleFault(intervention))
+    return toggleFaultStrings[intervention.do][intervention.on ? 'started' : 'ended']({ node })
+  switch (intervention.do) {
     case 'slow':
-      return line.delayMs === 0 ? strings.fullSpeed({ node }) : strings.slow({ node, time: msText(line.delayMs) })
+      return intervention.delayMs === 0
+        ? strings.fullSpeed({ node })
+        : strings.slow({ node, time: formatMs(intervention.delayMs) })
     case 'skew': {
-      if (line.offsetMs === 0) return strings.right({ node })
-      return strings[line.offsetMs > 0 ? 'ahead' : 'behind']({ node, time: msText(line.offsetMs) })
+      if (intervention.offsetMs === 0) return strings.clockCorrect({ node })
+      return strings[intervention.offsetMs > 0 ? 'clockAhead' : 'clockBehind']({
+        node,
+        time: formatMs(intervention.offsetMs),
+      })
     }
     case 'drift': {
-      if (line.driftPpm === 0) return strings.steady({ node })
-      return strings[line.driftPpm > 0 ? 'fast' : 'late']({ node, number: Math.abs(line.driftPpm) })
+      if (intervention.driftPpm === 0) return strings.noDrift({ node })
+      return strings[intervention.driftPpm > 0 ? 'driftFast' : 'driftSlow']({
+        node,
+        number: Math.abs(intervention.driftPpm),
+      })
     }
     case 'timeout':
-      return narrates.timerMadeToFire({ node, timer: timerText(line.timer) })
+      return narrateStrings.timerForced({ node, timer: camelCaseToWords(intervention.timer) })
     case 'add':
       return strings.added({ node })
     case 'remove':
@@ -46,7 +62,11 @@ export function happened(line: Line, [node = '', other = '']: readonly string[],
     case 'lossy':
     case 'slowLink':
     case 'bandwidth':
-      return ofLink(line, strings[line.oneWay ? 'oneWay' : 'bothWays']({ from: node, to: other }), plan)
+      return narrateLinkFault(
+        intervention,
+        strings[intervention.oneWay ? 'oneWay' : 'bothWays']({ from: node, to: other }),
+        plan,
+      )
     case 'drop':
     case 'duplicate':
     case 'hold':
@@ -54,59 +74,74 @@ export function happened(line: Line, [node = '', other = '']: readonly string[],
     case 'tamper': {
       const way = strings.oneWay({ from: node, to: other })
       const message =
-        line.type === undefined ? strings.message({ way }) : strings.messageOf({ way, type: timerText(line.type) })
-      return line.do === 'hold' && line.forMs !== undefined
-        ? strings.holdFor({ message, time: msText(line.forMs) })
-        : strings[line.do]({ message })
+        intervention.type === undefined
+          ? strings.message({ way })
+          : strings.messageOf({ way, type: camelCaseToWords(intervention.type) })
+      return intervention.do === 'hold' && intervention.forMs !== undefined
+        ? strings.holdFor({ message, time: formatMs(intervention.forMs) })
+        : strings[intervention.do]({ message })
     }
     case 'op': {
-      const values = { node, request: requestText(line, plan) }
-      return line.client === undefined ? narrates.operatorAsks(values) : narrates.asks(values)
+      const values = { node, request: formatRequest(intervention, plan) }
+      return intervention.client === undefined
+        ? narrateStrings.operatorRequest(values)
+        : narrateStrings.clientRequest(values)
     }
     case 'set': {
       const { knobs, rules } = plan.protocol
-      const knob = knobs[line.knob ?? '']
-      if (knob) return strings.setKnob({ knob: knobName(knob), value: settingText(knob, line.value) })
-      const rule = translate(rules.find(({ id }) => id === line.rule)?.title ?? line.rule ?? '')
-      return strings[line.on ? 'switchedOn' : 'switchedOff']({ rule })
+      const knob = knobs[intervention.knob ?? '']
+      if (knob)
+        return strings.setKnob({ knob: getKnobName(knob), value: formatKnobValueWithUnit(knob, intervention.value) })
+      const rule = translate(rules.find(({ id }) => id === intervention.rule)?.title ?? intervention.rule ?? '')
+      return strings[intervention.on ? 'ruleEnabled' : 'ruleDisabled']({ rule })
     }
   }
 }
 
-/** The same of a server that is down or paused, which is neither slow nor quick. */
-export function happenedAtRest(line: Line, names: readonly string[], rest: Rest, plan: Plan): string {
+/** Returns a sentence for an intervention that was applied to a server that is down or paused. */
+export function narrateOnInactiveNode(
+  intervention: NarratedIntervention,
+  names: readonly string[],
+  inactiveState: InactiveState,
+  plan: Plan,
+): string {
   const [node = ''] = names
-  const state = sceneSays[rest]()
-  switch (line.do) {
+  const state = sceneStrings[inactiveState]()
+  switch (intervention.do) {
     case 'slow':
-      return line.delayMs === 0
-        ? strings.wouldBeQuick({ node, state })
-        : strings.wouldBeSlow({ node, state, time: msText(line.delayMs) })
+      return intervention.delayMs === 0
+        ? strings.wouldBeFullSpeed({ node, state })
+        : strings.wouldBeSlow({ node, state, time: formatMs(intervention.delayMs) })
     case 'noFsync':
-      return strings[line.on ? 'wouldNotSync' : 'wouldSync']({ node, state })
+      return strings[intervention.on ? 'wouldNotSync' : 'wouldSync']({ node, state })
     default:
-      return strings.atRest({ text: happened(line, names, plan), node, state })
+      return strings.whileInactive({ text: narrateIntervention(intervention, names, plan), node, state })
   }
 }
 
-function ofLink(line: LinkLine, way: string, plan: Plan): string {
-  if (line.do === 'bandwidth') {
-    if (line.kbps === null) return strings.wide({ way })
-    return strings.narrow({ way, bandwidth: sceneSays.bandwidth({ number: line.kbps }) })
+function narrateLinkFault(intervention: LinkIntervention, way: string, plan: Plan): string {
+  if (intervention.do === 'bandwidth') {
+    if (intervention.kbps === null) return strings.fullBandwidth({ way })
+    return strings.limitedBandwidth({ way, bandwidth: sceneStrings.bandwidth({ number: intervention.kbps }) })
   }
   const messages =
-    line.type === undefined ? strings.messages({ way }) : strings.messagesOf({ way, type: timerText(line.type) })
-  if (line.do === 'cut') return strings.cut({ messages })
-  const text = line.do === 'lossy' ? lossText(line.pct, messages, plan) : slownessText(line.delayMs, messages)
-  const isOfSomeKind = plan.script.some((each) => each.do === line.do && each.type !== undefined)
-  return line.type === undefined && isOfSomeKind ? strings.someKinds({ text }) : text
+    intervention.type === undefined
+      ? strings.messages({ way })
+      : strings.messagesOf({ way, type: camelCaseToWords(intervention.type) })
+  if (intervention.do === 'cut') return strings.cut({ messages })
+  const text =
+    intervention.do === 'lossy'
+      ? narrateLoss(intervention.pct, messages, plan)
+      : narrateDelay(intervention.delayMs, messages)
+  const hasTypedFault = plan.script.some((other) => other.do === intervention.do && other.type !== undefined)
+  return intervention.type === undefined && hasTypedFault ? strings.typedFaultsRemain({ text }) : text
 }
 
-function lossText(pct: number, messages: string, { scenario: { network = {} } }: Plan): string {
+function narrateLoss(pct: number, messages: string, { scenario: { network = {} } }: Plan): string {
   if (pct === 0) return strings.lossless({ messages })
-  const losesAnyway = [network, ...(network.links ?? [])].some(({ lossPct = 0 }) => lossPct > 0)
-  return strings[losesAnyway ? 'lossier' : 'lossy']({ messages, share: sceneSays.percent({ number: pct }) })
+  const hasBaseLoss = [network, ...(network.links ?? [])].some(({ lossPct = 0 }) => lossPct > 0)
+  return strings[hasBaseLoss ? 'lossier' : 'lossy']({ messages, share: sceneStrings.percent({ number: pct }) })
 }
 
-const slownessText = (delayMs: number, messages: string): string =>
-  delayMs === 0 ? strings.quickLink({ messages }) : strings.slowLink({ messages, time: msText(delayMs) })
+const narrateDelay = (delayMs: number, messages: string): string =>
+  delayMs === 0 ? strings.linkAtFullSpeed({ messages }) : strings.slowLink({ messages, time: formatMs(delayMs) })

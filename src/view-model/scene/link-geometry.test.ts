@@ -1,56 +1,56 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { distance } from './layout/geometry.ts'
-import { layoutOf } from './layout/layout.ts'
-import { cluster } from './testing/stage.ts'
-import { along, wayBetween } from './link-geometry.ts'
+import { layOutSmallCluster } from './layout/stage-layout.ts'
+import { stubCluster } from './testing/world-builders.ts'
+import { getPacketPosition, getLinkPath } from './link-geometry.ts'
 
 const box = { width: 980, height: 512, scale: 1 }
-const layout = layoutOf(cluster(3, 1), [], box)
+const layout = layOutSmallCluster(stubCluster(3, 1), [], box)
 const radii = () => layout.sizes.radius
-const way = (from: string, to: string, sides: readonly (readonly string[])[] = []) => {
-  const present = sides.length > 0 ? layoutOf(cluster(3, 1), sides, box) : layout
-  return { ...wayBetween(from, to, present.places, present, radii)!, places: present.places }
+const pathBetween = (from: string, to: string, sides: readonly (readonly string[])[] = []) => {
+  const current = sides.length > 0 ? layOutSmallCluster(stubCluster(3, 1), sides, box) : layout
+  return { ...getLinkPath(from, to, current.positions, current, radii)!, positions: current.positions }
 }
 
-test('a packet leaves beside its sender and arrives beside its receiver', () => {
-  const there = way('n1', 'n2')
-  expect(distance(along(there, 0, false), layout.places.get('n1')!)).toBeCloseTo(layout.sizes.radius)
-  expect(distance(along(there, 1, false), layout.places.get('n2')!)).toBeCloseTo(layout.sizes.radius)
+test("moves a packet from the sender's edge to the receiver's edge", () => {
+  const path = pathBetween('n1', 'n2')
+  expect(distance(getPacketPosition(path, 0, false), layout.positions.get('n1')!)).toBeCloseTo(layout.sizes.radius)
+  expect(distance(getPacketPosition(path, 1, false), layout.positions.get('n2')!)).toBeCloseTo(layout.sizes.radius)
 })
 
-test('however wide, it always moves, and always forward', () => {
-  const there = way('n1', 'n2')
+test('always moves a packet forward, however wide it is', () => {
+  const path = pathBetween('n1', 'n2')
   const shape = fc.record({
     x: fc.double({ min: 0, max: 300, noNaN: true }),
     y: fc.double({ min: 0, max: 40, noNaN: true }),
   })
-  const share = fc.double({ min: 0, max: 0.99, noNaN: true })
+  const fraction = fc.double({ min: 0, max: 0.99, noNaN: true })
   fc.assert(
-    fc.property(shape, share, fc.boolean(), (half, progress, barred) => {
-      const come = (at: number) => distance(along(there, at, barred, half), there.start)
-      expect(come(progress + 0.01)).toBeGreaterThanOrEqual(come(progress))
-      expect(come(1)).toBeGreaterThan(come(0))
+    fc.property(shape, fraction, fc.boolean(), (half, progress, isBlocked) => {
+      const traveled = (at: number) => distance(getPacketPosition(path, at, isBlocked, half), path.start)
+      expect(traveled(progress + 0.01)).toBeGreaterThanOrEqual(traveled(progress))
+      expect(traveled(1)).toBeGreaterThan(traveled(0))
     }),
   )
 })
 
-test('a pill that has room for it is clear of both nodes', () => {
-  const { start, end } = way('n2', 'n3')
+test('keeps a pill clear of both nodes if it fits', () => {
+  const { start, end } = pathBetween('n2', 'n3')
   const half = { x: 50, y: 14 }
-  const clear = (Math.abs(end.x - start.x) / distance(start, end)) * half.x
-  const there = way('n2', 'n3')
-  expect(distance(along(there, 0, false, half), start)).toBeGreaterThanOrEqual(clear)
-  expect(distance(along(there, 1, false, half), end)).toBeGreaterThanOrEqual(clear)
+  const clearance = (Math.abs(end.x - start.x) / distance(start, end)) * half.x
+  const path = pathBetween('n2', 'n3')
+  expect(distance(getPacketPosition(path, 0, false, half), start)).toBeGreaterThanOrEqual(clearance)
+  expect(distance(getPacketPosition(path, 1, false, half), end)).toBeGreaterThanOrEqual(clearance)
 })
 
-test('between two sides it ends before the crack, half way in time', () => {
-  const there = way('n1', 'n2', [['n1'], ['n2', 'n3', 'c1']])
-  const stop = along(there, 0.5, true, { x: 30, y: 12 })
-  expect(distance(there.start, stop)).toBeLessThan(distance(there.start, there.barrier))
-  expect(along(there, 0.9, true, { x: 30, y: 12 })).toEqual(stop)
+test('stops a blocked packet before the crack at progress 0.5', () => {
+  const path = pathBetween('n1', 'n2', [['n1'], ['n2', 'n3', 'c1']])
+  const stop = getPacketPosition(path, 0.5, true, { x: 30, y: 12 })
+  expect(distance(path.start, stop)).toBeLessThan(distance(path.start, path.barrier))
+  expect(getPacketPosition(path, 0.9, true, { x: 30, y: 12 })).toEqual(stop)
 })
 
-test('nobody travels to a node that is not there', () => {
-  expect(wayBetween('n1', 'n9', layout.places, layout, radii)).toBeUndefined()
+test('returns no path to an unknown node', () => {
+  expect(getLinkPath('n1', 'n9', layout.positions, layout, radii)).toBeUndefined()
 })

@@ -2,8 +2,8 @@ import type { Micros } from '../../core/engine/protocol.ts'
 import { getTypicalDelay } from '../../core/engine/network.ts'
 import { getPlannedLink, type Plan } from '../../core/engine/plan.ts'
 
-/** How long a message from server to server takes, in the middle. 0 where there is but one server. */
-export function hopOf(plan: Plan): Micros {
+/** Returns the median one-way delay between servers, or 0 if there is only one server. */
+export function getMedianServerDelay(plan: Plan): Micros {
   const servers = plan.nodes.filter(({ client }) => !client)
   const delays = servers.flatMap((from) =>
     servers.flatMap((to) => (from === to ? [] : [getTypicalDelay(getPlannedLink(plan, from, to))])),

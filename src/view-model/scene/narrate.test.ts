@@ -1,4 +1,4 @@
-import { describe as suite, expect, test } from 'vitest'
+import { describe as describe, expect, test } from 'vitest'
 import { microsToMs } from '../../core/engine/protocol.ts'
 import { interventionKinds, type Intervention } from '../../core/engine/interventions.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
@@ -13,11 +13,17 @@ import { scenario as b1 } from '../../content/scenarios/b1-message-loss-and-sequ
 import { scenario as b6 } from '../../content/scenarios/b6-fallacies-of-distributed-computing.ts'
 import { scenario as e11 } from '../../content/scenarios/e11-locks-and-fencing-tokens.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
-import { listOf, timeText } from './display-names.ts'
-import { answerText, quoted, requestText, stepsText, valueText } from './requests.ts'
-import { describeIntervention, knobText } from './intervention-labels.ts'
-import { forPeople, isTold, narrate } from './narrate.ts'
-import { durationText, offsetText } from './units.ts'
+import { formatList, formatTime } from './display-names.ts'
+import {
+  formatResponseValue,
+  formatQuotedRequest,
+  formatRequest,
+  formatTransactionSteps,
+  formatOpValue,
+} from './format-requests.ts'
+import { describeIntervention, formatKnobValue } from './intervention-labels.ts'
+import { humanizeText, isCaptionWorthy, narrateEvent } from './narrate.ts'
+import { formatDuration, formatTimeOffset } from './format-duration.ts'
 
 const planOf = (script?: readonly Intervention[]): Plan => {
   const opening = applyVariant(scenario, 'opening')
@@ -30,27 +36,27 @@ function play(plan: Plan): { readonly plan: Plan; readonly trace: readonly Trace
   return { plan, trace: timeline.trace }
 }
 
-const told = (story: ReturnType<typeof play>) =>
-  story.trace.filter(isTold).map((event) => `${microsToMs(event.at)} ${narrate(event, story)}`)
+const captionsOf = (run: ReturnType<typeof play>) =>
+  run.trace.filter(isCaptionWorthy).map((event) => `${microsToMs(event.at)} ${narrateEvent(event, run)}`)
 
-suite('what is told of a run', () => {
-  test('E3’s opening reads as a story, with names and without ids', () => {
-    const story = told(play(planOf()))
-    expect(story.slice(0, 4)).toEqual([
+describe('narrateEvent', () => {
+  test('E3: captions use names, with no ids or unfilled placeholders', () => {
+    const captions = captionsOf(play(planOf()))
+    expect(captions.slice(0, 4)).toEqual([
       '1100 Ana is told that x = 1 is done.',
       '3050 The network splits: S1 and Ana on one side, S2, S3 and Ben on the other.',
       expect.stringMatching(/^\d+(\.\d+)? S2 did not hear from S1 for 1.56 s, so it asks whether/),
       '4300 Ana is told that x = 2 is done.',
     ])
-    expect(story.join(' ')).not.toMatch(/\b[nc]\d\b/)
-    expect(story.join(' ')).not.toMatch(/[{}]/)
+    expect(captions.join(' ')).not.toMatch(/\b[nc]\d\b/)
+    expect(captions.join(' ')).not.toMatch(/[{}]/)
   })
 
-  test('E11: what a clock that runs fast has measured is told as its own time, and only then', () => {
+  test("E11: attributes a measured time to the node's own clock only after it drifts", () => {
     const sends = (atMs: number, driftPpm: number) => {
       const drift = { atMs, do: 'drift', node: 'c1', driftPpm } as const
-      const story = play(createPlan({ ...e11, script: [drift, ...e11.script] }, lockService))
-      return told(story).filter((each) => /Locks lends it to Ana|does not look at its lease/.test(each))
+      const run = play(createPlan({ ...e11, script: [drift, ...e11.script] }, lockService))
+      return captionsOf(run).filter((caption) => /Locks lends it to Ana|does not look at its lease/.test(caption))
     }
     expect(sends(1008, 100_000)).toEqual([
       '45 The lock on file is free, so Locks lends it to Ana for 10 s, with token 33.',
@@ -59,8 +65,8 @@ suite('what is told of a run', () => {
     expect(sends(16_050, 100_000).join(' ')).not.toContain('own clock')
   })
 
-  test('a line that was carried out is told as what happened, never as an order', () => {
-    const story = play(
+  test('describes an applied intervention as an event, not as a command', () => {
+    const run = play(
       planOf([
         { atMs: 100, do: 'skew', node: 'n1', offsetMs: 5000 },
         { atMs: 200, do: 'skew', node: '@leader', offsetMs: -250 },
@@ -75,8 +81,8 @@ suite('what is told of a run', () => {
         { atMs: 9100, do: 'remove', node: 'n3' },
       ]),
     )
-    const lines = story.trace.filter(({ kind }) => kind === 'script')
-    expect(lines.map((event) => narrate(event, story))).toMatchInlineSnapshot(`
+    const events = run.trace.filter(({ kind }) => kind === 'script')
+    expect(events.map((event) => narrateEvent(event, run))).toMatchInlineSnapshot(`
       [
         "S1’s clock is set 5 s ahead.",
         "S1’s clock is set 250 ms behind.",
@@ -93,7 +99,7 @@ suite('what is told of a run', () => {
     `)
   })
 
-  test('every kind of event has a sentence', () => {
+  test('returns a complete sentence for every kind of event', () => {
     const crash = play(
       planOf([
         { atMs: 800, do: 'crash', node: 'n3' },
@@ -121,24 +127,24 @@ suite('what is told of a run', () => {
       'timer',
     ])
     for (const event of crash.trace) {
-      const sentence = narrate(event, crash)
+      const sentence = narrateEvent(event, crash)
       expect(sentence).toMatch(/[.!?]$/)
       expect(sentence).not.toMatch(/undefined|\[object|[{}]/)
     }
   })
 
-  test('a line that did not apply is told with its reason', () => {
-    const story = play(planOf([{ atMs: 100, do: 'restart', node: 'n1' }]))
-    expect(told(story)[0]).toMatch(/^100 Restart S1: did not apply, /)
+  test('gives the reason when an intervention did not apply', () => {
+    const run = play(planOf([{ atMs: 100, do: 'restart', node: 'n1' }]))
+    expect(captionsOf(run)[0]).toMatch(/^100 Restart S1: did not apply, /)
   })
 
-  test('a line about whoever leads is told by name', () => {
-    const story = told(play(planOf([{ atMs: 100, do: 'crash', node: '@leader' }])))
-    expect(story[0]).toBe('100 S1 crashes: only what is on its disk stays.')
+  test("resolves @leader to the node's name", () => {
+    const captions = captionsOf(play(planOf([{ atMs: 100, do: 'crash', node: '@leader' }])))
+    expect(captions[0]).toBe('100 S1 crashes: only what is on its disk stays.')
   })
 
-  test('a cut lets nothing through, one way or both', () => {
-    const story = told(
+  test('describes one-way and two-way cuts', () => {
+    const captions = captionsOf(
       play(
         planOf([
           { atMs: 100, do: 'cut', from: 'n1', to: 'n2' },
@@ -146,50 +152,50 @@ suite('what is told of a run', () => {
         ]),
       ),
     )
-    expect(story.slice(0, 2)).toEqual([
+    expect(captions.slice(0, 2)).toEqual([
       '100 Nothing gets through between S1 and S2 any more.',
       '200 Nothing gets from S1 to S3 any more.',
     ])
   })
 
-  test('what an operator asks is told once, whether the script has it or the workload', () => {
-    const asked = { atMs: 3000, op: 'promote', node: 'n2' } as const
+  test('captions an operator command once, from the script or the workload', () => {
+    const command = { atMs: 3000, op: 'promote', node: 'n2' } as const
     const opening = applyVariant(scenario, 'opening')
-    const asks = (one: Partial<Scenario>) =>
-      told(play(createPlan({ ...opening, script: [], workload: [], ...one }, protocol))).filter((sentence) =>
-        sentence.includes('An operator asks S2: '),
+    const asks = (overrides: Partial<Scenario>) =>
+      captionsOf(play(createPlan({ ...opening, script: [], workload: [], ...overrides }, protocol))).filter(
+        (sentence) => sentence.includes('An operator asks S2: '),
       )
     const once = ['3000 An operator asks S2: promote to primary.']
-    expect(asks({ script: [{ ...asked, do: 'op' }] })).toEqual(once)
-    expect(asks({ workload: [asked] })).toEqual(once)
+    expect(asks({ script: [{ ...command, do: 'op' }] })).toEqual(once)
+    expect(asks({ workload: [command] })).toEqual(once)
   })
 
-  test('who is on no side of a split is named, if there then', () => {
+  test('names the existing nodes that are on no side of a partition', () => {
     const splitAt = (atMs: number): Intervention => ({
       atMs,
       do: 'partition',
       sides: [['n1'], ['n2', 'c1']],
     })
-    const story = told(play(planOf([splitAt(100), { atMs: 200, do: 'remove', node: 'n3' }, splitAt(300)])))
+    const captions = captionsOf(play(planOf([splitAt(100), { atMs: 200, do: 'remove', node: 'n3' }, splitAt(300)])))
     const sides = 'The network splits: S1 on one side, S2 and Ana on the other.'
-    expect(story.filter((sentence) => sentence.includes('splits'))).toEqual([
+    expect(captions.filter((sentence) => sentence.includes('splits'))).toEqual([
       `100 ${sides} It cuts nobody off from S3 and Ben.`,
       `300 ${sides} It cuts nobody off from Ben.`,
     ])
   })
 
-  test('unknown is never told as failed', () => {
-    const story = told(play(planOf([{ atMs: 500, do: 'crash', node: 'n1' }])))
-    const answers = story.filter((sentence) => sentence.includes('does not know'))
+  test('never describes an unknown outcome as a failure', () => {
+    const captions = captionsOf(play(planOf([{ atMs: 500, do: 'crash', node: 'n1' }])))
+    const answers = captions.filter((sentence) => sentence.includes('does not know'))
     expect(answers[0]).toMatch(/Ana does not know whether x = 1 happened\.$/)
     expect(answers.join()).not.toContain('failed')
   })
 })
 
-suite('words for the parts', () => {
+describe('formatting helpers', () => {
   const plan = planOf()
 
-  test('every intervention is an order in words', () => {
+  test('has an imperative label for every kind of intervention', () => {
     const message = { from: 'n1', to: 'n2', type: 'ship', sentAtMs: 1000 }
     const samples: { [K in Intervention['do']]: Omit<Intervention & { do: K }, 'atMs' | 'do'> } = {
       crash: { node: 'n1' },
@@ -219,10 +225,10 @@ suite('words for the parts', () => {
       op: { client: 'c1', op: 'write', key: 'x', value: 2 },
       set: { rule: 'fencing', on: false },
     }
-    const words = interventionKinds.map((kind) =>
+    const labels = interventionKinds.map((kind) =>
       describeIntervention({ atMs: 0, do: kind, ...samples[kind] } as Intervention, plan),
     )
-    expect(words).toMatchInlineSnapshot(`
+    expect(labels).toMatchInlineSnapshot(`
       [
         "Crash S1",
         "Restart S1",
@@ -254,7 +260,7 @@ suite('words for the parts', () => {
     `)
   })
 
-  test('ends of faults are told as ends', () => {
+  test('labels interventions that clear a fault', () => {
     const ends: readonly Intervention[] = [
       { atMs: 0, do: 'slow', node: 'n1', delayMs: 0 },
       { atMs: 0, do: 'lossy', from: 'n1', to: 'n2', pct: 0 },
@@ -266,7 +272,7 @@ suite('words for the parts', () => {
       { atMs: 0, do: 'heal', to: 'n2', all: true },
       { atMs: 0, do: 'heal', all: true },
     ]
-    expect(ends.map((line) => describeIntervention(line, plan))).toEqual([
+    expect(ends.map((intervention) => describeIntervention(intervention, plan))).toEqual([
       'S1 at full speed',
       'No more loss on S1 ↔ S2',
       'S1 ↔ S2 at full speed',
@@ -279,44 +285,52 @@ suite('words for the parts', () => {
     ])
   })
 
-  test('requests, lists, values, times', () => {
-    expect(requestText({ op: 'write', key: 'x', value: 2 }, plan)).toBe('x = 2')
-    expect(requestText({ op: 'read', key: 'x' }, plan)).toBe('read x')
-    expect(requestText({ op: 'promote' }, plan)).toBe('promote to primary')
-    expect([listOf([]), listOf(['a']), listOf(['a', 'b']), listOf(['a', 'b', 'c'])]).toEqual([
+  test('formats requests, lists, values and times', () => {
+    expect(formatRequest({ op: 'write', key: 'x', value: 2 }, plan)).toBe('x = 2')
+    expect(formatRequest({ op: 'read', key: 'x' }, plan)).toBe('read x')
+    expect(formatRequest({ op: 'promote' }, plan)).toBe('promote to primary')
+    expect([formatList([]), formatList(['a']), formatList(['a', 'b']), formatList(['a', 'b', 'c'])]).toEqual([
       '',
       'a',
       'a and b',
       'a, b and c',
     ])
-    expect(listOf(Array.from({ length: 20 }, (_, i) => `S${i + 1}`))).toBe('S1, S2, S3 and 17 more')
-    expect([valueText(null), valueText([1, ['x']]), valueText(true)]).toEqual(['nothing', '[1, [x]]', 'true'])
-    expect([timeText(4_210_000, plan), timeText(4_210_400, { ...plan, pace: 20 })]).toEqual(['4.21 s', '4.210 s'])
-    expect([knobText([150, 300]), knobText(false), knobText('sync')]).toEqual(['150–300', 'off', 'sync'])
+    expect(formatList(Array.from({ length: 20 }, (_, i) => `S${i + 1}`))).toBe('S1, S2, S3 and 17 more')
+    expect([formatOpValue(null), formatOpValue([1, ['x']]), formatOpValue(true)]).toEqual([
+      'nothing',
+      '[1, [x]]',
+      'true',
+    ])
+    expect([formatTime(4_210_000, plan), formatTime(4_210_400, { ...plan, pace: 20 })]).toEqual(['4.21 s', '4.210 s'])
+    expect([formatKnobValue([150, 300]), formatKnobValue(false), formatKnobValue('sync')]).toEqual([
+      '150–300',
+      'off',
+      'sync',
+    ])
   })
 
   const inDays: Plan = { ...plan, protocol: { ...protocol, timeUnit: 'day' } }
-  test('a value of many digits, or an id that never ends, is told at once', () => {
+  test('humanizes very long numbers and ids without catastrophic backtracking', () => {
     const digits = '1'.repeat(100_000)
     const before = process.cpuUsage()
     for (const text of [digits, `${digits} ms`, 'a-'.repeat(25_000), `${'a'.repeat(50_000)}@`])
-      for (const each of [plan, inDays]) forPeople(text, each)
+      for (const variant of [plan, inDays]) humanizeText(text, variant)
     expect(process.cpuUsage(before).user).toBeLessThan(1_000_000)
   })
 
-  test('where a second stands for a day, days are told, and in sentences of checks too', () => {
-    expect(timeText(59_013_400, inDays)).toBe('day 59')
-    // A ruler's places are as fine as they are near each other.
-    expect([59_500_000, 60_000_000].map((at) => timeText(at, inDays, 500_000))).toEqual(['day 59.5', 'day 60.0'])
-    expect(forPeople('Since 59013.4 ms n1 is down, for 14000 ms so far.', inDays)).toBe(
+  test('formats times as days if a second stands for a day, also in checker messages', () => {
+    expect(formatTime(59_013_400, inDays)).toBe('day 59')
+    // The precision follows the tick spacing.
+    expect([59_500_000, 60_000_000].map((at) => formatTime(at, inDays, 500_000))).toEqual(['day 59.5', 'day 60.0'])
+    expect(humanizeText('Since 59013.4 ms n1 is down, for 14000 ms so far.', inDays)).toBe(
       'Since day 59 S1 is down, for 14 days so far.',
     )
-    const lasting = [14_000_000, 1_000_000, 20_833, 347].map((us) => durationText(us, inDays.protocol))
-    expect(lasting).toEqual(['14 days', '24 h', '30 min', '30 s'])
-    expect(offsetText(-2_000_000, inDays.protocol)).toBe('−2 days')
+    const durations = [14_000_000, 1_000_000, 20_833, 347].map((us) => formatDuration(us, inDays.protocol))
+    expect(durations).toEqual(['14 days', '24 h', '30 min', '30 s'])
+    expect(formatTimeOffset(-2_000_000, inDays.protocol)).toBe('−2 days')
   })
 
-  test('a protocol says its requests itself, and what is left out is not told', () => {
+  test("uses the protocol's request template unless an argument is missing", () => {
     const operations = [
       {
         op: 'pay',
@@ -331,7 +345,7 @@ suite('words for the parts', () => {
       { op: 'book', label: 'Book', by: 'client', takes: ['key', 'value'], template: 'book {key} = {value}' },
     ] as const
     const own = { ...plan, protocol: { ...plan.protocol, operations } }
-    const text = (request: Parameters<typeof requestText>[0]) => requestText(request, own)
+    const text = (request: Parameters<typeof formatRequest>[0]) => formatRequest(request, own)
     expect(text({ op: 'pay', key: 'n2', value: 5 })).toBe('pay 5 to S2')
     expect(text({ op: 'pay', key: 'n2' })).toBe('pay an account S2')
     expect(text({ op: 'pay', key: 'ana', value: ['n1', 'n2'] })).toBe('pay S1 and S2 to ana')
@@ -339,12 +353,12 @@ suite('words for the parts', () => {
     expect(text({ op: 'ask', key: 'n1' })).toBe('reach S1 through anybody')
     expect(text({ op: 'roll', key: 'a' })).toBe('roll a die a')
     expect(text({ op: 'swap', key: 'x', value: [1, 2] })).toBe('set x from 1 to 2')
-    expect(quoted({ op: 'ask', key: 'n1' }, own)).toBe('“reach S1 through anybody”')
-    expect(quoted({ op: 'write', key: 'x', value: 1 }, own)).toBe('x = 1')
-    expect(quoted({ op: 'book', key: 'seat', value: 1 }, own)).toBe('“book seat = 1”')
+    expect(formatQuotedRequest({ op: 'ask', key: 'n1' }, own)).toBe('“reach S1 through anybody”')
+    expect(formatQuotedRequest({ op: 'write', key: 'x', value: 1 }, own)).toBe('x = 1')
+    expect(formatQuotedRequest({ op: 'book', key: 'seat', value: 1 }, own)).toBe('“book seat = 1”')
   })
 
-  test('what a transaction did is told in words, what was answered without brackets', () => {
+  test('formats transaction steps in words, and responses without brackets', () => {
     const found = [
       'select',
       ['=', 1],
@@ -353,39 +367,39 @@ suite('words for the parts', () => {
         ['ben', 1],
       ],
     ] as const
-    expect(stepsText([found, ['write', 'ana', 0]])).toBe('finds ana = 1 and ben = 1, writes ana = 0')
+    expect(formatTransactionSteps([found, ['write', 'ana', 0]])).toBe('finds ana = 1 and ben = 1, writes ana = 0')
     expect(
-      stepsText([
+      formatTransactionSteps([
         ['read', 'x', null],
         ['r', 'y', 2],
         ['select', ['=', 1], []],
       ]),
     ).toBe('reads x = nothing and y = 2, finds nothing')
-    expect([answerText(['milk', 'tea']), answerText([]), answerText(''), answerText(5)]).toEqual([
-      'milk, tea',
-      'nothing',
-      'nothing',
-      '5',
-    ])
+    expect([
+      formatResponseValue(['milk', 'tea']),
+      formatResponseValue([]),
+      formatResponseValue(''),
+      formatResponseValue(5),
+    ]).toEqual(['milk, tea', 'nothing', 'nothing', '5'])
   })
 
-  test('an operation is told by who asked, and by when where that is not enough', () => {
-    expect(forPeople("c2@1505 read ana as 1, without c1@1005.5.1's write.", plan)).toBe(
+  test('replaces an operation id with its client, adding the time if ambiguous', () => {
+    expect(humanizeText("c2@1505 read ana as 1, without c1@1005.5.1's write.", plan)).toBe(
       "Ben read ana as 1, without Ana's write.",
     )
-    expect(forPeople('c1@5 put c1@2010 out.', plan)).toBe('Ana (5 ms) put Ana (2.01 s) out.')
+    expect(humanizeText('c1@5 put c1@2010 out.', plan)).toBe('Ana (5 ms) put Ana (2.01 s) out.')
   })
 
-  test('only whole words are ids', () => {
-    expect(forPeople('n1 and n12, run in n1-b after 250.04 ms', plan)).toBe('S1 and n12, run in n1-b after 250 ms')
+  test('replaces only ids that are whole words', () => {
+    expect(humanizeText('n1 and n12, run in n1-b after 250.04 ms', plan)).toBe('S1 and n12, run in n1-b after 250 ms')
   })
 })
 
-test('an answer is late only for who has waited for it', async () => {
-  const lateIn = (played: Scenario): string | undefined => {
-    const story = play(createPlan(played, channel))
-    const late = story.trace.find((event) => event.kind === 'return' && event.late)
-    return late && narrate(late, story)
+test('calls a response late only if the client waited for it', async () => {
+  const lateIn = (source: Scenario): string | undefined => {
+    const run = play(createPlan(source, channel))
+    const late = run.trace.find((event) => event.kind === 'return' && event.late)
+    return late && narrateEvent(late, run)
   }
   expect(lateIn(b6)).toMatch(/^A late answer reaches Ana/)
   expect(lateIn(applyVariant(b1, 'fixed'))).toBe('Ana is told that “send m1” is done.')

@@ -4,48 +4,57 @@ import type { Plan } from '../../core/engine/plan.ts'
 import { engineNotes, type TraceEvent, type TraceEventOf } from '../../core/engine/trace.ts'
 import { isLifecycleIntervention } from '../../core/engine/user-edits.ts'
 import { translate } from '../../lib/i18n.ts'
-import { named } from './node-face.ts'
-import { commas, listOf, nameOf, timerText, timeText } from './display-names.ts'
-import { answerText, isReadOnly, isRefused, quoted, requestText, stepsText, valueText } from './requests.ts'
-import { isHidden, isOpenAt, lastingIn, restAt } from './fault-intervals.ts'
-import { happened, happenedAtRest } from './intervention-sentences.ts'
+import { replaceIdsWithNames } from './protocol-view-cache.ts'
+import { joinWithCommas, formatList, getNodeName, camelCaseToWords, formatTime } from './display-names.ts'
+import {
+  formatResponseValue,
+  isReadOnly,
+  isNegativeResponse,
+  formatQuotedRequest,
+  formatRequest,
+  formatTransactionSteps,
+  formatOpValue,
+} from './format-requests.ts'
+import { isFaultMasked, isFaultActiveAt, getFaultIntervals, getInactiveStateAt } from './fault-intervals.ts'
+import { narrateIntervention, narrateOnInactiveNode } from './intervention-sentences.ts'
 import { strings } from './narrate-strings.ts'
 import { describeIntervention } from './intervention-labels.ts'
-import { durationText } from './units.ts'
-import { strings as sceneSays } from './strings.ts'
+import { formatDuration } from './format-duration.ts'
+import { strings as sceneStrings } from './strings.ts'
 
-// Pure, so that the command line can say the same.
+// This module is pure, so that the CLI can use it too.
 
-/** The run that an event belongs to. */
-export interface Story {
+/** The plan and trace of the run that an event belongs to. */
+export interface NarrationContext {
   readonly plan: Plan
   readonly trace: readonly TraceEvent[]
 }
 
-export const sentence = (text: string) => {
+export const toSentence = (text: string) => {
   const first = text.charAt(0).toUpperCase() + text.slice(1)
   return /[.!?…]$/.test(first) ? first : strings.sentence({ text: first })
 }
 
-export const withNames = (text: string, plan: Plan): string => named(text, (id) => nameOf(plan, id))
+export const withNodeNames = (text: string, plan: Plan): string =>
+  replaceIdsWithNames(text, (id) => getNodeName(plan, id))
 
-/** Times in a sentence of a check as the run counts them: `since 59013 ms` is `since day 59` where a second stands for a day. */
-export function inItsUnit(text: string, plan: Plan): string {
+/** Converts times in a checker's message to the protocol's unit: `since 59013 ms` → `since day 59`. */
+export function convertTimeUnits(text: string, plan: Plan): string {
   const { protocol } = plan
   if (protocol.timeUnit === undefined) return text
   return text.replaceAll(
     /(\b(?:at|[Ss]ince|up to) )?(?<![\d.])(\d+(?:\.\d+)?) ms\b/g,
     (_, before?: string, ms?: string) => {
       const time = msToMicros(Number(ms))
-      return before ? before + timeText(time, plan) : durationText(time, protocol)
+      return before ? before + formatTime(time, plan) : formatDuration(time, protocol)
     },
   )
 }
 
 const OP_ID = /(?<![\w-])([A-Za-z][\w-]*)@(\d+(?:\.\d+)?)(?:\.\d+)?\b/g
 
-/** `c1@1005` is told by who asked, and only where a sentence is about several of theirs by when as well. */
-function withoutOps(text: string): string {
+/** Replaces operation ids such as `c1@1005` with the client id, plus the time if that client occurs twice. */
+function replaceOpIds(text: string): string {
   const ids = new Set(text.match(OP_ID))
   const clients = [...ids].map((id) => id.split('@')[0])
   return text.replaceAll(OP_ID, (_, client: string, ms: string) =>
@@ -53,141 +62,151 @@ function withoutOps(text: string): string {
   )
 }
 
-/** `Ana's charge of 100 to ana`, as checks say it of any protocol, is Ana's “pay 100 from ana” where the protocol has words of its own. */
-function inOwnWords(text: string, { protocol }: Plan): string {
-  return protocol.operations.reduce((words, { op, template: own }) => {
-    if (own === undefined) return words
-    const deed = new RegExp(`('s) ${op} of (\\S+) to ([\\w-]+)`, 'g')
-    return words.replaceAll(deed, (_, whose: string, value: string, key: string) => {
-      const what = translate(own).replace('{value}', value).replace('{key}', key)
-      return `${whose} “${what}”`
+/** Rewrites a checker's `Ana's charge of 100 to ana` with the protocol's template: `Ana's “pay 100 from ana”`. */
+function applyOpTemplates(text: string, { protocol }: Plan): string {
+  return protocol.operations.reduce((result, { op, template }) => {
+    if (template === undefined) return result
+    const pattern = new RegExp(`('s) ${op} of (\\S+) to ([\\w-]+)`, 'g')
+    return result.replaceAll(pattern, (_, possessive: string, value: string, key: string) => {
+      const request = translate(template).replace('{value}', value).replace('{key}', key)
+      return `${possessive} “${request}”`
     })
   }, text)
 }
 
-/** Sentences of checks and notes as people say them: names for ids, and times no finer than anyone can follow. */
-export function forPeople(text: string, plan: Plan): string {
-  return withNames(withoutOps(inItsUnit(inOwnWords(text, plan), plan)), plan).replaceAll(
+/** Makes a checker's message or a note readable: replaces ids with names, and rounds times. */
+export function humanizeText(text: string, plan: Plan): string {
+  return withNodeNames(replaceOpIds(convertTimeUnits(applyOpTemplates(text, plan), plan)), plan).replaceAll(
     /(?<![\d.])(\d+(?:\.\d+)?) ms\b/g,
-    (_, ms: string) => msText(Number(ms)),
+    (_, ms: string) => formatMs(Number(ms)),
   )
 }
 
-const msText = (ms: number) =>
+const formatMs = (ms: number) =>
   ms >= 1000
-    ? sceneSays.seconds({ number: Number((ms / 1000).toFixed(2)) })
-    : sceneSays.milliseconds({ number: Number(ms.toFixed(1)) })
+    ? sceneStrings.seconds({ number: Number((ms / 1000).toFixed(2)) })
+    : sceneStrings.milliseconds({ number: Number(ms.toFixed(1)) })
 
-/** `{node}` and the note's own values. What the note does not give stays visible, as the mistake it is. */
-function fill(template: string, event: TraceEventOf<'note'>): string {
+/** Fills in `{node}` and the note's values. A missing value leaves its placeholder visible, to expose the bug. */
+function fillNoteTemplate(template: string, event: TraceEventOf<'note'>): string {
   return template.replaceAll(/\{(\w+)\}/g, (placeholder, key: string) => {
     const value = key === 'node' ? event.node : event.values[key]
-    return value === undefined ? placeholder : valueText(value)
+    return value === undefined ? placeholder : formatOpValue(value)
   })
 }
 
-/** In the protocol's own words, but for what the engine notes. */
-function noted(event: TraceEventOf<'note'>, plan: Plan): string {
-  const own = engineNotes.find((note) => note === event.note)
-  if (own) return strings[own]({ node: nameOf(plan, event.node) })
+/** Returns the sentence for a note, from the engine's strings or else from the protocol's template. */
+function narrateNote(event: TraceEventOf<'note'>, plan: Plan): string {
+  const engineNote = engineNotes.find((note) => note === event.note)
+  if (engineNote) return strings[engineNote]({ node: getNodeName(plan, event.node) })
   const template = plan.protocol.noteTemplates[event.note]
-  const text = sentence(forPeople(fill(translate(template ?? event.note), event), plan))
+  const text = toSentence(humanizeText(fillNoteTemplate(translate(template ?? event.note), event), plan))
   const isTimed = template !== undefined && template.includes('Ms}') && !/\bclock\b/.test(template)
-  return isTimed && hasDrifted(event, plan) ? strings.byOwnClock({ text, node: nameOf(plan, event.node) }) : text
+  return isTimed && hasDrifted(event, plan) ? strings.byOwnClock({ text, node: getNodeName(plan, event.node) }) : text
 }
 
-/** Since then what a server has measured is not what the observer would. Who leads changes: a role may mean anybody. */
+/** Returns true if the node's clock may have drifted by now. A selector such as `@leader` may match any node. */
 const hasDrifted = ({ node, at }: TraceEventOf<'note'>, { nodes, script }: Plan): boolean =>
   nodes.some(({ id, driftPpm }) => id === node && driftPpm !== 0) ||
   script.some(
-    (line) =>
-      line.do === 'drift' &&
-      line.driftPpm !== 0 &&
-      msToMicros(line.atMs) <= at &&
-      (line.node === node || line.node.startsWith('@')),
+    (intervention) =>
+      intervention.do === 'drift' &&
+      intervention.driftPpm !== 0 &&
+      msToMicros(intervention.atMs) <= at &&
+      (intervention.node === node || intervention.node.startsWith('@')),
   )
 
-/** What stands on a message as it travels. */
-export const pillText = (message: Message, plan: Plan): string =>
-  withNames(translate(plan.protocol.label(message).text || message.type), plan)
+/** Returns a message's label, or its type if the label is empty, with node ids replaced by names. */
+export const formatMessageText = (message: Message, plan: Plan): string =>
+  withNodeNames(translate(plan.protocol.label(message).text || message.type), plan)
 
-/** `candidate.dryRun` → `dry run`. */
-const stateText = (path: string): string => timerText(path.slice(path.lastIndexOf('.') + 1))
+/** Formats the last segment of a state path: `candidate.dryRun` → `dry run`. */
+const formatStateName = (path: string): string => camelCaseToWords(path.slice(path.lastIndexOf('.') + 1))
 
-/** Every event has a sentence, cause first where the protocol knows it. Ids are told as names. */
-export function narrate(event: TraceEvent, story: Story): string {
-  const { plan, trace } = story
-  const name = (id: string) => nameOf(plan, id)
-  const pill = (message: Message) => pillText(message, plan)
+/** Returns a sentence that describes a trace event, with display names instead of ids. */
+export function narrateEvent(event: TraceEvent, context: NarrationContext): string {
+  const { plan, trace } = context
+  const name = (id: string) => getNodeName(plan, id)
+  const labelOf = (message: Message) => formatMessageText(message, plan)
   switch (event.kind) {
     case 'start': {
       const node = name(event.node)
-      return event.again ? strings.startsAgain({ node }) : strings.starts({ node })
+      return event.again ? strings.restarts({ node }) : strings.starts({ node })
     }
     case 'send':
     case 'deliver': {
       const { from, to } = event.birth
-      const values = { from: name(from), to: name(to), message: pill(event.message) }
+      const values = { from: name(from), to: name(to), message: labelOf(event.message) }
       return event.kind === 'send' ? strings.sends(values) : strings.receives(values)
     }
     case 'gone':
-      return gone(event, pill(event.message), name)
+      return narrateUndelivered(event, labelOf(event.message), name)
     case 'timer': {
-      const values = { node: name(event.node), timer: timerText(event.name) }
-      return event.forced ? strings.timerMadeToFire(values) : strings.timerRunsOut(values)
+      const values = { node: name(event.node), timer: camelCaseToWords(event.name) }
+      return event.forced ? strings.timerForced(values) : strings.timerFires(values)
     }
     case 'call': {
-      const values = { node: name(event.node), request: requestText(event.op, plan) }
-      return event.operator ? strings.operatorAsks(values) : strings.asks(values)
+      const values = { node: name(event.node), request: formatRequest(event.op, plan) }
+      return event.operator ? strings.operatorRequest(values) : strings.clientRequest(values)
     }
     case 'return':
-      return answer(event, plan, trace)
+      return narrateResponse(event, plan, trace)
     case 'note':
-      return noted(event, plan)
+      return narrateNote(event, plan)
     case 'state':
-      return strings.changes({ node: name(event.node), from: stateText(event.from), to: stateText(event.to) })
+      return strings.stateChange({
+        node: name(event.node),
+        from: formatStateName(event.from),
+        to: formatStateName(event.to),
+      })
     case 'persist':
       return strings.persists({ node: name(event.node) })
     case 'script': {
-      const line = plan.script[event.line]
-      if (!line) return strings.anyLine({ number: event.line })
-      if (event.applied) return tell(line, event, story)
-      const reason = translate(forPeople(event.reason ?? '', plan))
-      return sentence(strings.didNotApply({ act: describeIntervention(line, plan), reason }))
+      const intervention = plan.script[event.line]
+      if (!intervention) return strings.unknownIntervention({ number: event.line })
+      if (event.applied) return narrateScriptEvent(intervention, event, context)
+      const reason = translate(humanizeText(event.reason ?? '', plan))
+      return toSentence(strings.didNotApply({ act: describeIntervention(intervention, plan), reason }))
     }
   }
 }
 
 /**
- * Like `narrate`, for places that show a single event. Interventions of the same kind that came just before it, at the same time, are
- * included: three simultaneous crashes must not read as one.
+ * Like `narrateEvent`, for places that show a single event. Includes the preceding interventions of the same kind and
+ * time, so that three simultaneous crashes do not read as one.
  */
-export function narrateWithSimultaneous(event: TraceEvent, story: Story): string {
-  const { plan, trace } = story
-  const text = narrate(event, story)
-  const line = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
-  if (!line || line.do === 'op' || line.do === 'set' || line.do === 'partition') return text
+export function narrateWithSimultaneous(event: TraceEvent, context: NarrationContext): string {
+  const { plan, trace } = context
+  const text = narrateEvent(event, context)
+  const intervention = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
+  if (!intervention || intervention.do === 'op' || intervention.do === 'set' || intervention.do === 'partition')
+    return text
   const group: TraceEventOf<'script'>[] = []
   for (let id = event.id; trace[id]?.at === event.at; id--) {
     const other = trace[id]
-    if (other?.kind === 'script' && other.applied && plan.script[other.line]?.do === line.do) group.unshift(other)
+    if (other?.kind === 'script' && other.applied && plan.script[other.line]?.do === intervention.do)
+      group.unshift(other)
   }
-  if (!isLifecycleIntervention(line))
+  if (!isLifecycleIntervention(intervention))
     return group.length > 1 ? strings.withOthers({ text, count: group.length - 1 }) : text
-  const names = [...new Set(group.flatMap(({ nodes }) => nodes))].map((id) => nameOf(plan, id))
-  return names.length > 1 ? strings[`${line.do}Together`]({ nodes: listOf(names) }) : text
+  const names = [...new Set(group.flatMap(({ nodes }) => nodes))].map((id) => getNodeName(plan, id))
+  return names.length > 1 ? strings[`${intervention.do}Together`]({ nodes: formatList(names) }) : text
 }
 
-/** A line that was carried out, as what happened then, by the names of those whom it met: it may say `@leader`. */
-function tell(line: Intervention, event: TraceEventOf<'script'>, story: Story): string {
-  const { plan, trace } = story
-  const names = event.nodes.map((id) => nameOf(plan, id))
+/** Returns the sentence for an applied intervention. Names come from the event, which has `@leader` resolved. */
+function narrateScriptEvent(
+  intervention: Intervention,
+  event: TraceEventOf<'script'>,
+  context: NarrationContext,
+): string {
+  const { plan, trace } = context
+  const names = event.nodes.map((id) => getNodeName(plan, id))
   const [node = '', other = ''] = names
-  switch (line.do) {
+  switch (intervention.do) {
     case 'crash':
       return strings.crashes({ node })
     case 'restart':
-      return strings.isStarted({ node })
+      return strings.isRestarted({ node })
     case 'wipe': {
       const starts = trace.some(({ kind, cause }) => kind === 'start' && cause === event.id)
       return strings[starts ? 'isWiped' : 'isWipedDown']({ node })
@@ -195,107 +214,113 @@ function tell(line: Intervention, event: TraceEventOf<'script'>, story: Story): 
     case 'pause':
       return strings.isPaused({ node })
     case 'resume':
-      return strings.goesOn({ node })
+      return strings.resumes({ node })
     case 'partition': {
-      const groups = line.sides
+      const groups = intervention.sides
         .map((members, i) => {
-          const first = line.sides.slice(0, i).flat().length
-          return listOf(names.slice(first, first + members.length))
+          const first = intervention.sides.slice(0, i).flat().length
+          return formatList(names.slice(first, first + members.length))
         })
         .filter((side) => side !== '')
-      if (groups.length < 2) return strings.splitsNobody()
+      if (groups.length < 2) return strings.emptyPartition()
       const next = groups.length === 2 ? strings.onTheOther : strings.onAnother
       const sides = groups.map((side, i) => (i === 0 ? strings.onOneSide : next)({ side }))
-      const text = strings.splits({ sides: commas(sides) })
-      const spared = onNoSide(event, story).map((id) => nameOf(plan, id))
-      return spared.length > 0 ? strings.spares({ text, nodes: listOf(spared) }) : text
+      const text = strings.partition({ sides: joinWithCommas(sides) })
+      const unaffected = getNodesOnNoSide(event, context).map((id) => getNodeName(plan, id))
+      return unaffected.length > 0 ? strings.notPartitioned({ text, nodes: formatList(unaffected) }) : text
     }
     case 'cut': {
-      if (line.type !== undefined) return happened(line, names, plan)
+      if (intervention.type !== undefined) return narrateIntervention(intervention, names, plan)
       const values = { from: node, to: other }
-      return line.oneWay ? strings.cutOneWay(values) : strings.cut(values)
+      return intervention.oneWay ? strings.cutOneWay(values) : strings.cut(values)
     }
     case 'heal':
-      return healed(line, event, story)
+      return narrateHeal(intervention, event, context)
     default: {
-      const rest = restAt(lastingIn(story, trace.length), event.nodes[0], event.id)
+      const inactiveState = getInactiveStateAt(getFaultIntervals(context, trace.length), event.nodes[0], event.id)
       const text =
-        rest && isHidden(line.do, rest) ? happenedAtRest(line, names, rest, plan) : happened(line, names, plan)
-      return forPeople(text, plan)
+        inactiveState && isFaultMasked(intervention.do, inactiveState)
+          ? narrateOnInactiveNode(intervention, names, inactiveState, plan)
+          : narrateIntervention(intervention, names, plan)
+      return humanizeText(text, plan)
     }
   }
 }
 
-/** With ends it mends the links between these, and never a partition. */
-function healed(line: InterventionOf<'heal'>, event: TraceEventOf<'script'>, story: Story): string {
-  if (line.partitionOnly) return strings.healedPartition()
-  const [node, other] = event.nodes.map((id) => nameOf(story.plan, id))
-  const ofLinks = (from: string) =>
+/** Returns the sentence for a `heal`. If it names nodes, it heals only their links and never a partition. */
+function narrateHeal(
+  intervention: InterventionOf<'heal'>,
+  event: TraceEventOf<'script'>,
+  context: NarrationContext,
+): string {
+  if (intervention.partitionOnly) return strings.healedPartition()
+  const [node, other] = event.nodes.map((id) => getNodeName(context.plan, id))
+  const describeLinks = (from: string) =>
     other === undefined ? strings.healedLinks({ node: from }) : strings.healedLink({ from, to: other })
-  const mended = node === undefined ? strings.healed() : ofLinks(node)
-  const isSplit = lastingIn(story, story.trace.length).some(
-    (each) => each.kind === 'partition' && isOpenAt(each, event.id),
+  const base = node === undefined ? strings.healed() : describeLinks(node)
+  const isSplit = getFaultIntervals(context, context.trace.length).some(
+    (fault) => fault.kind === 'partition' && isFaultActiveAt(fault, event.id),
   )
-  const text = node !== undefined && isSplit ? strings.staysSplit({ text: mended }) : mended
-  return line.all ? strings.allUp({ text }) : text
+  const text = node !== undefined && isSplit ? strings.staysPartitioned({ text: base }) : base
+  return intervention.all ? strings.allUp({ text }) : text
 }
 
-/** Who is there when the network splits, and is parted from nobody. */
-function onNoSide({ id, nodes }: TraceEventOf<'script'>, { plan, trace }: Story): readonly NodeId[] {
-  const there = new Set(plan.nodes.map((node) => node.id))
+/** Returns the nodes that exist at the time of a partition but are on none of its sides. */
+function getNodesOnNoSide({ id, nodes }: TraceEventOf<'script'>, { plan, trace }: NarrationContext): readonly NodeId[] {
+  const present = new Set(plan.nodes.map((node) => node.id))
   for (const event of trace) {
     if (event.id >= id) break
     if (event.kind !== 'script' || !event.applied) continue
-    const act = plan.script[event.line]?.do
-    if (act === 'add') for (const node of event.nodes) there.add(node)
-    if (act === 'remove') for (const node of event.nodes) there.delete(node)
+    const action = plan.script[event.line]?.do
+    if (action === 'add') for (const node of event.nodes) present.add(node)
+    if (action === 'remove') for (const node of event.nodes) present.delete(node)
   }
-  return [...there].filter((node) => !nodes.includes(node))
+  return [...present].filter((node) => !nodes.includes(node))
 }
 
-function gone(event: TraceEventOf<'gone'>, message: string, name: (id: string) => string): string {
+function narrateUndelivered(event: TraceEventOf<'gone'>, message: string, name: (id: string) => string): string {
   const { from, to } = event.birth
   return strings[event.why]({ message, from: name(from), to: name(to) })
 }
 
-/** "Unknown" is never told as "failed". */
-function answer(event: TraceEventOf<'return'>, plan: Plan, trace: readonly TraceEvent[]): string {
-  const client = nameOf(plan, event.node)
-  const call = callOf(event, trace)
+/** Returns the sentence for a response. An unknown outcome must never be described as a failure. */
+function narrateResponse(event: TraceEventOf<'return'>, plan: Plan, trace: readonly TraceEvent[]): string {
+  const client = getNodeName(plan, event.node)
+  const call = findCall(event, trace)
   const chosen = event.key === undefined ? {} : { key: event.key }
-  const request = call ? quoted({ ...call.op, ...chosen }, plan) : event.op
-  const does = plan.protocol.operations.find(({ op }) => op === call?.op.op)?.semantics
-  // Nothing is late for whoever never waited.
-  if (event.late && !(call && goesOnAtOnce(call, trace))) return strings.late({ client, request })
+  const request = call ? formatQuotedRequest({ ...call.op, ...chosen }, plan) : event.op
+  const semantics = plan.protocol.operations.find(({ op }) => op === call?.op.op)?.semantics
+  // A response is not late if the client never waited for it.
+  if (event.late && !(call && returnsImmediately(call, trace))) return strings.lateResponse({ client, request })
   switch (event.outcome) {
     case 'ok': {
-      const value = answerText(event.value)
-      if (does === 'txn') return strings.committed({ client, steps: stepsText(event.value) })
-      if (does === 'read') return strings.reads({ client, key: call?.op.key ?? '', value })
-      if (isRefused(event, does)) return strings.turnedDown({ client, request })
-      if (does === undefined && event.value !== undefined) return strings.answers({ client, request, value })
+      const value = formatResponseValue(event.value)
+      if (semantics === 'txn') return strings.committed({ client, steps: formatTransactionSteps(event.value) })
+      if (semantics === 'read') return strings.reads({ client, key: call?.op.key ?? '', value })
+      if (isNegativeResponse(event, semantics)) return strings.rejected({ client, request })
+      if (semantics === undefined && event.value !== undefined) return strings.response({ client, request, value })
       return strings.done({ client, request })
     }
     case 'failed':
-      if (does === 'txn') return strings.rolledBack({ client })
-      return does === 'read' ? strings.notRead({ client, request }) : strings.failed({ client, request })
+      if (semantics === 'txn') return strings.rolledBack({ client })
+      return semantics === 'read' ? strings.readFailed({ client, request }) : strings.failed({ client, request })
     case 'unknown':
-      return strings[call && isReadOnly(call.op, plan.protocol) ? 'unanswered' : 'unknown']({
+      return strings[call && isReadOnly(call.op, plan.protocol) ? 'noResponse' : 'unknown']({
         client,
         request,
       })
   }
 }
 
-function callOf(event: TraceEventOf<'return'>, trace: readonly TraceEvent[]): TraceEventOf<'call'> | undefined {
+function findCall(event: TraceEventOf<'return'>, trace: readonly TraceEvent[]): TraceEventOf<'call'> | undefined {
   for (let id = event.id; id >= 0; id--) {
-    const one = trace[id]
-    if (one?.kind === 'call' && one.op.id === event.op) return one
+    const candidate = trace[id]
+    if (candidate?.kind === 'call' && candidate.op.id === event.op) return candidate
   }
   return undefined
 }
 
-function goesOnAtOnce({ id, at, op }: TraceEventOf<'call'>, trace: readonly TraceEvent[]): boolean {
+function returnsImmediately({ id, at, op }: TraceEventOf<'call'>, trace: readonly TraceEvent[]): boolean {
   for (let next = id + 1; trace[next]?.at === at; next++) {
     const event = trace[next]
     if (event?.kind === 'return' && event.op === op.id) return true
@@ -303,8 +328,8 @@ function goesOnAtOnce({ id, at, op }: TraceEventOf<'call'>, trace: readonly Trac
   return false
 }
 
-/** Worth a caption: significant, and about the service rather than about a client waiting. */
-export function isTold(event: TraceEvent): boolean {
+/** Returns true if an event is significant enough for a caption. */
+export function isCaptionWorthy(event: TraceEvent): boolean {
   switch (event.kind) {
     case 'note':
       return event.tier !== 'routine'
@@ -314,7 +339,7 @@ export function isTold(event: TraceEvent): boolean {
     case 'start':
       return event.again
     case 'call':
-      // What the script has an operator ask is told by its line.
+      // A scripted operator command already has a caption from its `script` event.
       return event.operator && event.cause < 0
     default:
       return false

@@ -1,131 +1,134 @@
 import type { Collection, ItemState, Item } from '../../core/engine/visuals.ts'
 import { translate } from '../../lib/i18n.ts'
-import type { NameOf } from './display-names.ts'
+import type { NameLookup } from './display-names.ts'
 import { strings } from './strings.ts'
 
-/** One thing, or several that follow on each other, as the stage shows what lies on a node. */
-export interface Bundle {
+/** One stored item, or several consecutive ones, drawn as a single cell under a node. */
+export interface ItemGroup {
   readonly text: string
-  /** The same without its key, where all things of its place have one and the same. */
-  readonly brief?: string
-  /** Of all its things. */
-  readonly stamp?: string
-  /** risk: told OK, and nowhere else; lost: told OK, and nobody can bring it back. */
+  /** The cell's text without its key. Set only if all items of the collection have the same key. */
+  readonly shortText?: string
+  /** The timestamp or version shared by all items of the group. */
+  readonly version?: string
+  /** `risk`: acknowledged but stored only here. `lost`: acknowledged and unrecoverable. */
   readonly state: ItemState | 'risk' | 'lost'
-  /** The operations that wrote it. */
+  /** Ids of the operations that wrote the items. */
   readonly ops: readonly string[]
 }
 
-/** What lies on a node in one place. */
-export interface Pile extends Pick<Collection, 'key' | 'as'> {
+/** View model of one collection on a node, such as its log or a queue. */
+export interface CollectionModel extends Pick<Collection, 'key' | 'as'> {
   readonly name: string
-  readonly bundles: readonly Bundle[]
-  /** Its things have names and not an order: none is newer than the others, or worth more. */
+  readonly groups: readonly ItemGroup[]
+  /** True if the items are keyed by name and have no order, so no item is the newest. */
   readonly isTable: boolean
 }
 
-/** Operations that were acknowledged and may be lost, or are. */
-export type Risks = ReadonlyMap<string, 'atRisk' | 'lost'>
+/** Acknowledged writes that are at risk or lost, by operation id. */
+export type WriteRisks = ReadonlyMap<string, 'atRisk' | 'lost'>
 
-/** No node has room for more places, and nobody reads more things of one state: they are counted. A receipt has room for less. */
-const MOST = { piles: 2, things: 6, told: 3 }
+/** Maximum collections per node, and maximum items of one state before they are replaced by a count. */
+const LIMITS = { collections: 2, items: 6, receiptItems: 3 }
 
-/** Its first row, and every box and queue: further rows are for the panel. */
-export const pilesOf = (
-  places: readonly Collection[],
-  endangered: Risks,
-  nameOf: NameOf = (id) => id,
-): readonly Pile[] =>
-  places
-    .filter((place) => place.as !== 'row' || place === places.find(({ as }) => as === 'row'))
-    .map(({ key, as, name, items: things }) => ({
+/** Builds the collections drawn on a node: its first row, boxes and queues. Other rows appear only in the panel. */
+export const buildCollectionModels = (
+  collections: readonly Collection[],
+  risks: WriteRisks,
+  nameOf: NameLookup = (id) => id,
+): readonly CollectionModel[] =>
+  collections
+    .filter((collection) => collection.as !== 'row' || collection === collections.find(({ as }) => as === 'row'))
+    .map(({ key, as, name, items }) => ({
       key,
       as,
       name: translate(name),
-      isTable: as === 'row' && things.every(({ at }) => typeof at === 'string'),
-      bundles: bundlesOf(
-        things.map((thing) => ({ ...thing, text: wordsOf(thing, nameOf) })),
-        endangered,
+      isTable: as === 'row' && items.every(({ at }) => typeof at === 'string'),
+      groups: groupItems(
+        items.map((item) => ({ ...item, text: formatItem(item, nameOf) })),
+        risks,
       ),
     }))
-    .filter(({ bundles }) => bundles.length > 0)
-    .slice(0, MOST.piles)
+    .filter(({ groups }) => groups.length > 0)
+    .slice(0, LIMITS.collections)
 
-/** What stands in a column with a name says so: `x = 2`. */
-function wordsOf({ at, text }: Item, nameOf: NameOf): string {
-  const words = nameOf(text)
-  return typeof at === 'string' && words !== '' && at !== text ? `${nameOf(at)} = ${words}` : words
+/** Formats an item, prefixed with its column if the column has a name: `x = 2`. */
+function formatItem({ at, text }: Item, nameOf: NameLookup): string {
+  const label = nameOf(text)
+  return typeof at === 'string' && label !== '' && at !== text ? `${nameOf(at)} = ${label}` : label
 }
 
-interface Run {
-  readonly state: Bundle['state']
-  readonly stamp: string | undefined
-  readonly pieces: Piece[]
+interface ItemRun {
+  readonly state: ItemGroup['state']
+  readonly version: string | undefined
+  readonly ranges: ValueRange[]
   count: number
 }
 
-interface Piece {
+interface ValueRange {
   readonly key: string
   readonly first: string
   last: string
   readonly ops: string[]
 }
 
-/** What is the same is said once: `1–51`, or, where it `isTold` without the rest, `x = 1–51`. */
-export function bundlesOf(things: readonly Item[], endangered: Risks, isTold = false): readonly Bundle[] {
-  const runs: Run[] = []
-  for (const thing of things) {
-    const words = translate(thing.text)
-    if (words === '') continue
-    const state = stateOf(thing, endangered)
+/** Merges consecutive items into ranges such as `1–51`. With `isForReceipt`, keeps the key: `x = 1–51`. */
+export function groupItems(items: readonly Item[], risks: WriteRisks, isForReceipt = false): readonly ItemGroup[] {
+  const runs: ItemRun[] = []
+  for (const item of items) {
+    const label = translate(item.text)
+    if (label === '') continue
+    const state = getItemState(item, risks)
     let run = runs.at(-1)
-    const { shortVersion: stamp } = thing
-    if (run?.state !== state || run.stamp !== stamp) runs.push((run = { state, stamp, pieces: [], count: 0 }))
+    const { shortVersion } = item
+    if (run?.state !== state || run.version !== shortVersion)
+      runs.push((run = { state, version: shortVersion, ranges: [], count: 0 }))
     run.count++
-    add(run.pieces, words, thing.op)
+    addToRanges(run.ranges, label, item.op)
   }
-  const keys = new Set(runs.flatMap(({ pieces }) => pieces.map(({ key }) => key)))
-  return runs.flatMap(({ state, stamp, pieces, count }): readonly Bundle[] =>
-    pieces.length > (isTold ? MOST.told : MOST.things)
+  const keys = new Set(runs.flatMap(({ ranges }) => ranges.map(({ key }) => key)))
+  return runs.flatMap(({ state, version, ranges, count }): readonly ItemGroup[] =>
+    ranges.length > (isForReceipt ? LIMITS.receiptItems : LIMITS.items)
       ? [
           {
             text: strings.entries({ count }),
-            ...(stamp && { stamp }),
+            ...(version && { version }),
             state,
-            ops: pieces.flatMap(({ ops }) => ops),
+            ops: ranges.flatMap(({ ops }) => ops),
           },
         ]
-      : pieces.map((piece) => ({
-          text: textOf(piece, keys.size === 1 && !isTold),
-          ...(keys.size === 1 && piece.key !== '' && { brief: rangeOf(piece) }),
-          ...(stamp && { stamp }),
+      : ranges.map((range) => ({
+          text: formatKeyedRange(range, keys.size === 1 && !isForReceipt),
+          ...(keys.size === 1 && range.key !== '' && { shortText: formatRange(range) }),
+          ...(version && { version }),
           state,
-          ops: piece.ops,
+          ops: range.ops,
         })),
   )
 }
 
-function stateOf({ state = 'plain', op }: Item, endangered: Risks): Bundle['state'] {
-  const fate = op === undefined ? undefined : endangered.get(op)
-  if (fate === 'lost') return 'lost'
-  // Another server still has what this one has set aside.
-  return fate === undefined || state === 'out' ? state : 'risk'
+function getItemState({ state = 'plain', op }: Item, risks: WriteRisks): ItemGroup['state'] {
+  const risk = op === undefined ? undefined : risks.get(op)
+  if (risk === 'lost') return 'lost'
+  // A discarded copy is not marked as at risk: another server still has the write.
+  return risk === undefined || state === 'out' ? state : 'risk'
 }
 
-const ASSIGNED = /^([^=]+) = ([^=]+)$/
+const ASSIGNMENT = /^([^=]+) = ([^=]+)$/
 
-const isNext = (last: string, value: string): boolean => /^\d+$/.test(last) && String(Number(last) + 1) === value
+const isConsecutive = (last: string, value: string): boolean => /^\d+$/.test(last) && String(Number(last) + 1) === value
 
-/** To the piece before it, if it goes on there. */
-function add(pieces: Piece[], words: string, op: string | undefined): void {
-  const [, key = '', value = words] = ASSIGNED.exec(words) ?? []
-  let piece = pieces.at(-1)
-  if (piece && key !== '' && piece.key === key && isNext(piece.last, value)) piece.last = value
-  else pieces.push((piece = { key, first: value, last: value, ops: [] }))
-  if (op !== undefined) piece.ops.push(op)
+/** Extends the last range if `label` continues it, and starts a new range otherwise. */
+function addToRanges(ranges: ValueRange[], label: string, op: string | undefined): void {
+  const [, key = '', value = label] = ASSIGNMENT.exec(label) ?? []
+  let range = ranges.at(-1)
+  if (range && key !== '' && range.key === key && isConsecutive(range.last, value)) range.last = value
+  else ranges.push((range = { key, first: value, last: value, ops: [] }))
+  if (op !== undefined) range.ops.push(op)
 }
 
-const rangeOf = ({ first, last }: Piece): string => (first === last ? first : strings.range({ first, last }))
+const formatRange = ({ first, last }: ValueRange): string => (first === last ? first : strings.range({ first, last }))
 
-const textOf = (piece: Piece, isOnlyKey: boolean): string =>
-  piece.key === '' || (isOnlyKey && piece.first !== piece.last) ? rangeOf(piece) : `${piece.key} = ${rangeOf(piece)}`
+const formatKeyedRange = (range: ValueRange, isOnlyKey: boolean): string =>
+  range.key === '' || (isOnlyKey && range.first !== range.last)
+    ? formatRange(range)
+    : `${range.key} = ${formatRange(range)}`

@@ -1,42 +1,51 @@
 import type { NodeId } from '../../core/engine/protocol.ts'
-import { bodyOf } from './layout/node-extents.ts'
+import { getNodeRect } from './layout/node-extents.ts'
 import type { Rect } from './layout/geometry.ts'
-import { isClear, type Occupancy } from './layout/occupancy.ts'
-import { standing, type Layout } from './layout/layout.ts'
-import { NARROW, nearestSlip, reachOf, RECEIPTS, roomForReceipt, SLIP } from './layout/receipt-slots.ts'
-import type { NodeModel } from './nodes.ts'
+import { isRectFree, type Occupancy } from './layout/occupancy.ts'
+import { toPlacedNodes, type StageLayout } from './layout/stage-layout.ts'
+import {
+  NARROW_RECEIPT,
+  findMiniReceiptSlot,
+  getReceiptExtent,
+  RECEIPT_SIZES,
+  findReceiptSlot,
+  MINI_RECEIPT,
+} from './layout/receipt-slots.ts'
+import type { NodeModel } from './node-model.ts'
 import type { Receipt } from './receipts.ts'
 
-export type Held = ReadonlyMap<NodeId, Rect>
+export type ReceiptRects = ReadonlyMap<NodeId, Rect>
 
 /**
- * Where clients hold their receipts: where the layout keeps room for one, else where at this moment nothing lies, as large as it can be there.
- * Nobody's loss goes unseen. `ink`: the nodes, what lies on them and what is written about them.
+ * Places each receipt in the slot that the layout reserved, or else in the largest size that fits nearby. Outside a
+ * ring layout, every receipt gets a position. `occupied` holds the nodes, their storage and their captions.
  */
-export function heldIn(
+export function placeReceipts(
   receipts: readonly Receipt[],
-  looks: readonly NodeModel[],
-  ink: readonly Occupancy[],
-  { rooms, places, sizes, box }: Layout,
-): Held {
-  const held = new Map<NodeId, Rect>()
-  const nodes = standing(looks, places)
-  const taken = [...ink]
-  const isFree = (room: Rect | undefined) => room !== undefined && isClear(reachOf(room, sizes), taken, box)
-  const hold = (client: NodeId, room: Rect): void => {
-    held.set(client, room)
-    taken.push(reachOf(room, sizes))
+  models: readonly NodeModel[],
+  occupied: readonly Occupancy[],
+  { slots, positions, sizes, box }: StageLayout,
+): ReceiptRects {
+  const placed = new Map<NodeId, Rect>()
+  const nodes = toPlacedNodes(models, positions)
+  const taken = [...occupied]
+  const isFree = (slot: Rect | undefined) => slot !== undefined && isRectFree(getReceiptExtent(slot, sizes), taken, box)
+  const place = (client: NodeId, slot: Rect): void => {
+    placed.set(client, slot)
+    taken.push(getReceiptExtent(slot, sizes))
   }
   for (const { client } of receipts) {
-    const kept = rooms.get(client)?.receipt
-    if (kept && isFree(kept)) hold(client, kept)
+    const reserved = slots.get(client)?.receipt
+    if (reserved && isFree(reserved)) place(client, reserved)
   }
   for (const { client } of sizes.crowded ? [] : receipts) {
     const node = nodes.find(({ id }) => id === client)
-    if (!node || held.has(client)) continue
-    const others = [...taken, ...nodes.map((each) => bodyOf(each, sizes))]
-    const beside = [...RECEIPTS, NARROW, SLIP].map((size) => roomForReceipt(node, size, nodes, others, box, sizes))
-    hold(client, beside.find(isFree) ?? nearestSlip(node, isFree, sizes))
+    if (!node || placed.has(client)) continue
+    const others = [...taken, ...nodes.map((other) => getNodeRect(other, sizes))]
+    const beside = [...RECEIPT_SIZES, NARROW_RECEIPT, MINI_RECEIPT].map((size) =>
+      findReceiptSlot(node, size, nodes, others, box, sizes),
+    )
+    place(client, beside.find(isFree) ?? findMiniReceiptSlot(node, isFree, sizes))
   }
-  return held
+  return placed
 }

@@ -3,77 +3,80 @@ import type { Plan } from '../../core/engine/plan.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { OperationRecord } from '../../core/engine/world.ts'
 import { fillTemplate } from '../../lib/i18n.ts'
-import { commas, listOf, nameOf } from './display-names.ts'
-import { answerText, shortRequest, valueText } from './requests.ts'
-import { bundlesOf, type Risks } from './node-storage.ts'
+import { joinWithCommas, formatList, getNodeName } from './display-names.ts'
+import { formatResponseValue, formatShortRequest, formatOpValue } from './format-requests.ts'
+import { groupItems, type WriteRisks } from './node-storage.ts'
 import { strings } from './strings.ts'
 
-/** What a client was told OK, and can no longer rely on. */
+/** A card beside a client that lists its acknowledged writes that are at risk or lost. */
 export interface Receipt {
   readonly client: NodeId
-  /** `x = 52–61`; where that does not fit, `10 entries`. */
-  readonly what: readonly string[]
-  /** `OK, said S1`; where that does not fit, `OK`. */
-  readonly said: readonly string[]
+  /** Alternative texts for the writes, preferred first: `x = 52–61`, then `10 entries`. */
+  readonly requestTexts: readonly string[]
+  /** Alternative texts for the acknowledgement, preferred first: "OK, said S1", then "OK". */
+  readonly ackTexts: readonly string[]
   readonly count: number
-  /** Nobody serves it any more. */
-  readonly isTorn: boolean
+  /** True if the writes are lost, not just at risk. The receipt is then drawn torn. */
+  readonly isLost: boolean
 }
 
-/** One a client: what is lost counts more than what is at risk. */
-export function receiptsOf(
+/** Builds at most one receipt per client. Lost writes take priority over writes at risk. */
+export function buildReceipts(
   operations: readonly OperationRecord[],
-  risks: Risks,
+  risks: WriteRisks,
   trace: readonly TraceEvent[],
   plan: Plan,
 ): readonly Receipt[] {
   if (risks.size === 0) return []
   return plan.nodes.flatMap(({ id, client }): readonly Receipt[] => {
-    const told = client ? operations.filter((record) => record.client === id && risks.has(record.op.id)) : []
-    const lost = told.filter(({ op }) => risks.get(op.id) === 'lost')
-    const shown = lost.length > 0 ? lost : told
+    const atRisk = client ? operations.filter((record) => record.client === id && risks.has(record.op.id)) : []
+    const lost = atRisk.filter(({ op }) => risks.get(op.id) === 'lost')
+    const shown = lost.length > 0 ? lost : atRisk
     if (shown.length === 0) return []
-    const whole = shown.map((record) => ({ text: ownWords(record, plan) ?? shortRequest(record.op, plan) }))
-    const texts = [...new Set(whole.map(({ text }) => text))]
-    const [same = '', ...others] = texts
-    const what = others.length === 0 ? same : commas(bundlesOf(whole, new Map(), true).map(({ text }) => text))
-    const tally = strings.entries({ count: shown.length })
-    const servers = new Set(shown.flatMap((record) => answererOf(record, trace)))
+    const items = shown.map((record) => ({
+      text: formatCustomResponse(record, plan) ?? formatShortRequest(record.op, plan),
+    }))
+    const texts = [...new Set(items.map(({ text }) => text))]
+    const [firstText = '', ...others] = texts
+    const summary =
+      others.length === 0 ? firstText : joinWithCommas(groupItems(items, new Map(), true).map(({ text }) => text))
+    const countText = strings.entries({ count: shown.length })
+    const servers = new Set(shown.flatMap((record) => findResponder(record, trace)))
     return [
       {
         client: id,
-        what: shown.length > 1 && what !== tally ? [what, tally] : [what],
-        said: [
+        requestTexts: shown.length > 1 && summary !== countText ? [summary, countText] : [summary],
+        ackTexts: [
           ...(servers.size > 0
-            ? [strings.saidOk({ server: listOf([...servers].map((each) => nameOf(plan, each))) })]
+            ? [strings.acknowledgedBy({ server: formatList([...servers].map((server) => getNodeName(plan, server))) })]
             : []),
           strings.ok(),
         ],
-        // `10 entries` are counted already.
-        count: what === tally ? 1 : shown.length,
-        isTorn: lost.length > 0,
+        // `10 entries` already includes the count.
+        count: summary === countText ? 1 : shown.length,
+        isLost: lost.length > 0,
       },
     ]
   })
 }
 
-/** What the scenario's `stage` has for the answers to such a request; empty: the usual words. */
-export function wordsFor({ op }: Op, { scenario }: Plan): string | undefined {
+/** Returns the scenario's `stage.answers` template for an operation. An empty string selects the default text. */
+export function getResponseTemplate({ op }: Op, { scenario }: Plan): string | undefined {
   const answers = scenario.stage?.answers
   return answers && Object.hasOwn(answers, op) ? answers[op] : undefined
 }
 
-/** An answer in the scenario's own words, if it has any. */
-export function ownWords({ op, value }: OperationRecord, plan: Plan): string | undefined {
-  const words = wordsFor(op, plan)
-  return words
-    ? fillTemplate(words, { key: op.key ?? '', value: valueText(op.value), answer: answerText(value) })
+/** Formats a response with the scenario's template. Returns `undefined` if there is none. */
+export function formatCustomResponse({ op, value }: OperationRecord, plan: Plan): string | undefined {
+  const template = getResponseTemplate(op, plan)
+  return template
+    ? fillTemplate(template, { key: op.key ?? '', value: formatOpValue(op.value), answer: formatResponseValue(value) })
     : undefined
 }
 
-/** Whose message made the client count it as done. */
-export function answererOf({ returnId: ret }: OperationRecord, trace: readonly TraceEvent[]): readonly NodeId[] {
-  let event = ret === undefined ? undefined : trace[ret]
+/** Returns the node whose message completed the operation, as a list of zero or one ids. */
+export function findResponder({ returnId }: OperationRecord, trace: readonly TraceEvent[]): readonly NodeId[] {
+  let event = returnId === undefined ? undefined : trace[returnId]
   while (event && event.kind !== 'deliver') event = trace[event.cause]
   return event ? [event.birth.from] : []
 }

@@ -2,112 +2,112 @@ import { describe, expect, test } from 'vitest'
 import { protocol as primaryBackup } from '../../content/protocols/primary-backup/protocol.ts'
 import { Run } from '../../runtime/run.ts'
 import { scenario as e3 } from '../../content/scenarios/e3-write-concern.ts'
-import { distanceTo, rectAround } from './layout/geometry.ts'
-import { layoutOf, parted } from './layout/layout.ts'
-import { sceneOf, type Scene, type SceneInput } from './scene.ts'
-import type { Risks } from './node-storage.ts'
+import { distanceToRect, rectAround } from './layout/geometry.ts'
+import { layOutSmallCluster, applyPartitionToLayout } from './layout/stage-layout.ts'
+import { buildScene, type Scene, type SceneInput } from './scene.ts'
+import type { WriteRisks } from './node-storage.ts'
 
 const run = Run.create(e3, primaryBackup)
 const { timeline, plan } = run
 const box = { width: 980, height: 512, scale: 1 }
-const NOTHING: Risks = new Map()
+const NO_RISKS: WriteRisks = new Map()
 
-/** E3 at a moment, and what the playhead shows a little later, before the next event. */
+/** Builds the scene of E3 at `atMs`, with the playhead `laterMs` after that moment. */
 function sceneAt(
   atMs: number,
   laterMs = 0,
   motion = true,
-  seen: Partial<Pick<SceneInput, 'eye' | 'hidden' | 'places'>> = {},
+  overrides: Partial<Pick<SceneInput, 'focus' | 'hidden' | 'positions'>> = {},
 ): Scene {
   timeline.advanceTo(atMs * 1000)
   const moment = timeline.momentAt(atMs * 1000)
   const world = timeline.worldAt(moment)
-  const layout = parted(layoutOf(plan.nodes, [], box), plan.nodes, world.sides)
-  return sceneOf({
+  const layout = applyPartitionToLayout(layOutSmallCluster(plan.nodes, [], box), plan.nodes, world.sides)
+  return buildScene({
     world,
     at: moment.at + laterMs * 1000,
     plan,
     trace: timeline.trace,
-    traced: timeline.traceCount(moment),
-    endangered: NOTHING,
+    eventCount: timeline.traceCount(moment),
+    risks: NO_RISKS,
     layout,
-    places: layout.places,
+    positions: layout.positions,
     motion,
-    ...seen,
+    ...overrides,
   })
 }
 
-const lookOf = (scene: Scene, id: string) => scene.nodes.find((node) => node.look.id === id)?.look
+const modelOf = (scene: Scene, id: string) => scene.nodes.find((node) => node.model.id === id)?.model
 
-describe('E3, safe mode isn’t', () => {
-  test('before the cut: one leader, whole links, nothing about a crack', () => {
+describe('buildScene on scenario E3', () => {
+  test('shows a current leader, intact links and no partition label before the partition', () => {
     const scene = sceneAt(4000)
-    expect(lookOf(scene, 'n1')).toMatchObject({ kind: 'leader', stale: false })
+    expect(modelOf(scene, 'n1')).toMatchObject({ kind: 'leader', stale: false })
     expect(scene.links.every((link) => link.state === 'whole')).toBe(true)
-    expect(scene.cutText).toBe('')
+    expect(scene.partitionLabel).toBe('')
   })
 
-  test('after it: the cut has a time, what crosses is blocked at the crack, and in the end the old leader is stale', () => {
+  test('shows the start time, blocked messages and a stale leader during the partition', () => {
     const scene = sceneAt(7000)
-    expect(scene.cutText).toBe('cut at 5.05 s')
-    expect(lookOf(sceneAt(5900), 'n1')).toMatchObject({ kind: 'leader', stale: true })
+    expect(scene.partitionLabel).toBe('cut at 5.05 s')
+    expect(modelOf(sceneAt(5900), 'n1')).toMatchObject({ kind: 'leader', stale: true })
     const sides = [
       ['n1', 'c1'],
       ['n2', 'n3'],
     ]
-    const { faults } = parted(layoutOf(plan.nodes, [], box), plan.nodes, sides)
+    const { cracks } = applyPartitionToLayout(layOutSmallCluster(plan.nodes, [], box), plan.nodes, sides)
     const blocked = sceneAt(5110)
-      .ends.concat(scene.ends)
-      .filter((mark) => mark.why === 'blocked')
+      .markers.concat(scene.markers)
+      .filter((marker) => marker.reason === 'blocked')
     expect(blocked.length).toBeGreaterThan(0)
     for (const { x, y } of blocked) {
-      const lengths = faults[0]!.map((point) => distanceTo(rectAround(point, 0, 0), { x, y }))
+      const lengths = cracks[0]!.map((point) => distanceToRect(rectAround(point, 0, 0), { x, y }))
       expect(Math.min(...lengths)).toBeLessThan(30)
     }
   })
 
-  test('once the cut is healed, no mark tells any more of what it stopped', () => {
-    const heal = e3.script.find((line) => line.do === 'heal')!
-    const blocked = (atMs: number) => sceneAt(atMs).ends.filter(({ why }) => why === 'blocked')
+  test('removes the markers of blocked messages when the partition heals', () => {
+    const heal = e3.script.find((intervention) => intervention.do === 'heal')!
+    const blocked = (atMs: number) => sceneAt(atMs).markers.filter(({ reason }) => reason === 'blocked')
     expect(blocked(heal.atMs - 1)).not.toEqual([])
     expect(blocked(heal.atMs + 1)).toEqual([])
   })
 
-  test('packets move on between events, along their links; with less motion they stand', () => {
+  test('moves packets between events, except with reduced motion', () => {
     const moments = Array.from({ length: 60 }, (_, i) => 4000 + i)
     const busy = moments.find((at) => sceneAt(at).packets.length > 0)!
     const [before, after] = [sceneAt(busy).packets[0]!, sceneAt(busy, 0.5).packets[0]!]
-    expect(after.look).toBe(before.look)
+    expect(after.model).toBe(before.model)
     expect([after.x, after.y]).not.toEqual([before.x, before.y])
     const [still, stillAfter] = [sceneAt(busy, 0, false).packets[0]!, sceneAt(busy, 0.01, false).packets[0]!]
     expect([stillAfter.x, stillAfter.y]).toEqual([still.x, still.y])
   })
 
-  test('the eye is on two nodes and what passes between them: all else stands back', () => {
-    const seen = { eye: { nodes: ['n1', 'c1'] } }
-    const { nodes } = sceneAt(4100, 0, true, seen)
-    expect(nodes.flatMap(({ look, isBack }) => (isBack ? look.id : []))).toEqual(['n2', 'n3'])
-    const packets = [4101, 4105].flatMap((atMs) => sceneAt(atMs, 0, true, seen).packets)
-    expect(packets.map(({ look, isBack }) => [look.birth.to, isBack])).toEqual([
+  test('dims all nodes and packets outside the focus', () => {
+    const overrides = { focus: { nodes: ['n1', 'c1'] } }
+    const { nodes } = sceneAt(4100, 0, true, overrides)
+    expect(nodes.flatMap(({ model, isDimmed }) => (isDimmed ? model.id : []))).toEqual(['n2', 'n3'])
+    const packets = [4101, 4105].flatMap((atMs) => sceneAt(atMs, 0, true, overrides).packets)
+    expect(packets.map(({ model, isDimmed }) => [model.messageId.to, isDimmed])).toEqual([
       ['n1', false],
       ['n2', true],
       ['n3', true],
     ])
   })
 
-  test('of whom nothing is heard nothing comes; what is sent there is seen to leave, also where it is cut off', () => {
-    const sent = sceneAt(5110).packets.map(({ look }) => look.birth)
+  test('hides packets from hidden nodes, and does not reveal that those nodes are cut off', () => {
+    const sent = sceneAt(5110).packets.map(({ model }) => model.messageId)
     const hidden = new Set(['n2', 'n3'])
     const { packets, links } = sceneAt(5110, 0, true, { hidden })
-    expect(packets.map(({ look }) => look.birth)).toEqual(sent.filter(({ from }) => !hidden.has(from)))
-    expect(packets.filter(({ look }) => look.barred)).toEqual([])
+    expect(packets.map(({ model }) => model.messageId)).toEqual(sent.filter(({ from }) => !hidden.has(from)))
+    expect(packets.filter(({ model }) => model.isBlocked)).toEqual([])
     expect(links.every(({ state }) => state === 'whole')).toBe(true)
   })
 
-  test('what does not change from frame to frame is the same object', () => {
+  test('reuses link and node models between frames of the same step', () => {
     const [one, two] = [sceneAt(5000), sceneAt(5000, 0.2)]
     expect(two.links).toBe(one.links)
-    expect(two.nodes.map((node) => node.look)).toEqual(one.nodes.map((node) => node.look))
-    for (const [i, node] of two.nodes.entries()) expect(node.look).toBe(one.nodes[i]?.look)
+    expect(two.nodes.map((node) => node.model)).toEqual(one.nodes.map((node) => node.model))
+    for (const [i, node] of two.nodes.entries()) expect(node.model).toBe(one.nodes[i]?.model)
   })
 })

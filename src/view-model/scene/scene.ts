@@ -4,231 +4,265 @@ import type { Plan } from '../../core/engine/plan.ts'
 import type { CueFocus } from '../../core/engine/scenario.ts'
 import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
 import type { World } from '../../core/engine/world.ts'
-import { nameOf, timeText, type NameOf } from './display-names.ts'
-import { endingsOf, type Ending } from './undelivered.ts'
+import { getNodeName, formatTime, type NameLookup } from './display-names.ts'
+import { getUndeliveredEvents, type UndeliveredEvent } from './undelivered.ts'
 import type { Point } from './layout/geometry.ts'
-import type { Layout } from './layout/layout.ts'
-import { roomForSince } from './layout/partition-label.ts'
-import { packetHalf } from './layout/sizes.ts'
-import type { WordRoom } from './layout/label-slots.ts'
-import { linksOf, pairKey, partingOf, unhurt, type LinkModel } from './links.ts'
-import { endsOf, type End } from './undelivered-markers.ts'
-import { marksOf } from './node-face.ts'
-import { clockText, clockWords, dialAt, looksOf, ringOf, silent, type DialLook, type NodeModel } from './nodes.ts'
-import { isNearlyThere, packetsOf, progressOf, stillProgress, type PacketModel } from './packets.ts'
-import type { Risks } from './node-storage.ts'
-import { receiptsOf, type Receipt } from './receipts.ts'
-import { spokenTo } from './contacted-servers.ts'
-import { coveredIn } from './visibility.ts'
-import { tiesIn, type TieLook } from './groups.ts'
-import { along, flown, reachAlong, wayBetween, type Places, type Way } from './link-geometry.ts'
+import type { StageLayout } from './layout/stage-layout.ts'
+import { findPartitionLabelSlot } from './layout/partition-label.ts'
+import { estimatePacketHalfSize } from './layout/stage-sizes.ts'
+import type { TextSlot } from './layout/label-slots.ts'
+import { buildLinkModels, pairKey, getEffectivePartition, withoutLinkFaults, type LinkModel } from './link-model.ts'
+import { buildUndeliveredMarkers, type UndeliveredMarker } from './undelivered-markers.ts'
+import { getVisuals } from './protocol-view-cache.ts'
+import {
+  formatNodeClock,
+  describeClockSkew,
+  getCountdownAt,
+  buildNodeModels,
+  getTimerFractionLeft,
+  toSilentNodeModel,
+  type CountdownModel,
+  type NodeModel,
+} from './node-model.ts'
+import {
+  isNearReceiver,
+  buildPacketModels,
+  getPacketProgress,
+  getReducedMotionProgress,
+  type PacketModel,
+} from './packet-model.ts'
+import type { WriteRisks } from './node-storage.ts'
+import { buildReceipts, type Receipt } from './receipts.ts'
+import { getLastContactedServers } from './contacted-servers.ts'
+import { getCoveredNodes } from './visibility.ts'
+import { buildNodeGroupModels, type NodeGroupModel } from './node-groups.ts'
+import {
+  getPacketPosition,
+  easePacketProgress,
+  getExtentAlongPath,
+  getLinkPath,
+  type NodePositions,
+  type LinkPath,
+} from './link-geometry.ts'
 import { strings } from './strings.ts'
 
 export interface SceneNode extends Point {
-  readonly look: NodeModel
-  /** What is left of its next timer, 1 to 0. */
-  readonly ring: number | undefined
-  readonly dial: DialLook | undefined
+  readonly model: NodeModel
+  /** The remaining fraction of the node's next timer, from 1 to 0. */
+  readonly timerFractionLeft: number | undefined
+  readonly countdown: CountdownModel | undefined
   readonly clock: string
-  /** The eye should be on something else. */
-  readonly isBack: boolean
-  /** And not on what it stores either. */
-  readonly isStoreBack: boolean
+  /** True if the node is dimmed because the focus is elsewhere. */
+  readonly isDimmed: boolean
+  readonly isStoreDimmed: boolean
 }
 
-/** `stores`: what every server stores is spoken of as well. */
-export type Gaze = CueFocus & { readonly stores?: boolean }
+/** The elements to highlight on the stage. `stores` also highlights the stored items of every server. */
+export type StageFocus = CueFocus & { readonly stores?: boolean }
 
 export interface ScenePacket extends Point {
-  readonly look: PacketModel
-  readonly way: Way
-  readonly isBack: boolean
+  readonly model: PacketModel
+  readonly path: LinkPath
+  readonly isDimmed: boolean
 }
 
-/** Everything that is on the stage at one moment, as plain data. */
+/** Everything drawn on the stage at one moment, as plain data. */
 export interface Scene {
   readonly nodes: readonly SceneNode[]
   readonly links: readonly LinkModel[]
-  /** Which nodes belong together. */
-  readonly ties: readonly TieLook[]
+  readonly groups: readonly NodeGroupModel[]
   readonly packets: readonly ScenePacket[]
-  readonly ends: readonly End[]
+  readonly markers: readonly UndeliveredMarker[]
   readonly receipts: readonly Receipt[]
-  /** `cut at 2.00 s`; empty without a partition. */
-  readonly cutText: string
-  /** Where that is written; undefined: there is no room. */
-  readonly cutRoom: WordRoom | undefined
+  /** `cut at 2.00 s`, or an empty string if there is no partition. */
+  readonly partitionLabel: string
+  /** Position of `partitionLabel`, or `undefined` if there is no space. */
+  readonly partitionLabelSlot: TextSlot | undefined
 }
 
 export interface SceneInput {
   readonly world: World
-  /** The playhead: at or after the world's own time. */
+  /** The playhead time, at or after `world.at`. */
   readonly at: Micros
   readonly plan: Plan
   readonly trace: readonly TraceEvent[]
-  /** How many of its events have happened. */
-  readonly traced: number
-  /** Operations that were acknowledged and may be lost, or are. */
-  readonly endangered: Risks
-  /** What has become of these nobody is to see yet. */
+  /** Number of trace events that have happened so far. */
+  readonly eventCount: number
+  readonly risks: WriteRisks
+  /** Nodes whose state must not be revealed yet. */
   readonly hidden?: ReadonlySet<NodeId> | undefined
-  /** What is spoken of. */
-  readonly eye?: Gaze | undefined
-  readonly layout: Layout
-  /** Where nodes are while they move to where the layout has them. */
-  readonly places: Places
-  /** False where people ask for less of it: messages then stand instead of flying. */
+  /** The elements to highlight. All others are dimmed. */
+  readonly focus?: StageFocus | undefined
+  readonly layout: StageLayout
+  readonly positions: NodePositions
+  /** False if the user prefers reduced motion. Messages then jump between fixed positions. */
   readonly motion: boolean
 }
 
-/** How long an end stays at 1×, in seconds of watching. */
-const END_SECONDS = 1.8
+/** Lifetime of an undelivered marker, in real seconds at 1× speed. */
+const MARKER_SECONDS = 1.8
 
-export function sceneOf(input: SceneInput): Scene {
-  const { world, at, plan, layout, places } = input
-  const still = stillOf(input)
-  const ways = new Map<string, Way | undefined>()
-  const wayOf = (from: NodeId, to: NodeId): Way | undefined => {
+export function buildScene(input: SceneInput): Scene {
+  const { world, at, plan, layout, positions } = input
+  const stepData = getStepData(input)
+  const paths = new Map<string, LinkPath | undefined>()
+  const getPath = (from: NodeId, to: NodeId): LinkPath | undefined => {
     const key = `${from}>${to}`
-    if (!ways.has(key)) ways.set(key, wayBetween(from, to, places, layout, still.radii(layout)))
-    return ways.get(key)
+    if (!paths.has(key)) paths.set(key, getLinkPath(from, to, positions, layout, stepData.getRadii(layout)))
+    return paths.get(key)
   }
-  const { since } = partingOf(world, plan)
+  const { since } = getEffectivePartition(world, plan)
   return {
-    nodes: still.nodes.flatMap((look): SceneNode[] => {
-      const place = places.get(look.id)
-      if (!place) return []
+    nodes: stepData.nodes.flatMap((model): SceneNode[] => {
+      const position = positions.get(model.id)
+      if (!position) return []
       return [
         {
-          look,
-          x: place.x,
-          y: place.y,
-          ring: ringOf(look, at, world.at),
-          dial: dialAt(look, at, world.at),
-          clock: (plan.scenario.stage?.clocks ? clockWords : clockText)(look, at, plan),
-          isBack: isBack(input.eye, look.id),
-          isStoreBack: isBack(input.eye, look.id) && !input.eye?.stores,
+          model,
+          x: position.x,
+          y: position.y,
+          timerFractionLeft: getTimerFractionLeft(model, at, world.at),
+          countdown: getCountdownAt(model, at, world.at),
+          clock: (plan.scenario.stage?.clocks ? describeClockSkew : formatNodeClock)(model, at, plan),
+          isDimmed: isOutOfFocus(input.focus, model.id),
+          isStoreDimmed: isOutOfFocus(input.focus, model.id) && !input.focus?.stores,
         },
       ]
     }),
-    links: still.links,
-    ties: tiesIn(still.ties, places, layout.sizes, still.isUp),
-    receipts: still.receipts,
-    packets: packetsAt(still.packets, input, wayOf),
-    ends: endsOf(still.endings, at, lastsUs(plan), plan.protocol, still.named, wayOf),
-    cutText: since === undefined ? '' : strings.cutAt({ time: timeText(since, plan) }),
-    cutRoom: roomForSince(layout, still.clients),
+    links: stepData.links,
+    groups: buildNodeGroupModels(stepData.groups, positions, layout.sizes, stepData.isUp),
+    receipts: stepData.receipts,
+    packets: getScenePackets(stepData.packets, input, getPath),
+    markers: buildUndeliveredMarkers(
+      stepData.undelivered,
+      at,
+      markerLifetimeUs(plan),
+      plan.protocol,
+      stepData.nameOf,
+      getPath,
+    ),
+    partitionLabel: since === undefined ? '' : strings.cutAt({ time: formatTime(since, plan) }),
+    partitionLabelSlot: findPartitionLabelSlot(layout, stepData.clients),
   }
 }
 
-function packetsAt(
-  looks: readonly PacketModel[],
-  { at, eye, layout, motion }: SceneInput,
-  wayOf: (from: NodeId, to: NodeId) => Way | undefined,
+function getScenePackets(
+  models: readonly PacketModel[],
+  { at, focus, layout, motion }: SceneInput,
+  getPath: (from: NodeId, to: NodeId) => LinkPath | undefined,
 ): readonly ScenePacket[] {
   const queues = new Map<string, number>()
-  const standing = (look: PacketModel, progress: number): number => {
-    const place = `${look.birth.from}>${look.birth.to}:${isNearlyThere(progress)}`
-    const ahead = queues.get(place) ?? 0
-    queues.set(place, ahead + 1)
-    return stillProgress(progress, ahead)
+  const getQueuedProgress = (model: PacketModel, progress: number): number => {
+    const queueKey = `${model.messageId.from}>${model.messageId.to}:${isNearReceiver(progress)}`
+    const queueIndex = queues.get(queueKey) ?? 0
+    queues.set(queueKey, queueIndex + 1)
+    return getReducedMotionProgress(progress, queueIndex)
   }
-  return looks.flatMap((look) => {
-    const { from, to } = look.birth
-    const way = wayOf(from, to)
-    if (!way) return []
-    const pill = packetHalf(look.text, look.routine || look.isRepeated, layout.sizes)
-    // One whose words are longer than its way goes all of it, as a dot.
-    const half = reachAlong(way, pill) * 2 > way.length ? packetHalf('', true, layout.sizes) : pill
-    const progress = progressOf(look, at)
-    const place = along(way, motion ? flown(progress) : standing(look, progress), look.barred, half)
-    return { look, way, ...place, isBack: isBack(eye, from, to) }
+  return models.flatMap((model) => {
+    const { from, to } = model.messageId
+    const path = getPath(from, to)
+    if (!path) return []
+    const pillHalfSize = estimatePacketHalfSize(model.text, model.routine || model.isRepeated, layout.sizes)
+    // A packet that is wider than its path is drawn as a dot and travels the whole path.
+    const half =
+      getExtentAlongPath(path, pillHalfSize) * 2 > path.length
+        ? estimatePacketHalfSize('', true, layout.sizes)
+        : pillHalfSize
+    const progress = getPacketProgress(model, at)
+    const position = getPacketPosition(
+      path,
+      motion ? easePacketProgress(progress) : getQueuedProgress(model, progress),
+      model.isBlocked,
+      half,
+    )
+    return { model, path, ...position, isDimmed: isOutOfFocus(focus, from, to) }
   })
 }
 
-/** Whether the eye should be on something else than these nodes, and what passes between them. */
-export const isBack = (eye: CueFocus | undefined, ...ids: readonly NodeId[]): boolean =>
-  eye !== undefined && !ids.every((id) => eye.nodes?.includes(id))
+/** Returns true if there is a focus and it does not include all of the given nodes. */
+export const isOutOfFocus = (focus: CueFocus | undefined, ...ids: readonly NodeId[]): boolean =>
+  focus !== undefined && !ids.every((id) => focus.nodes?.includes(id))
 
-const lastsUs = ({ pace }: Plan): Micros => END_SECONDS * pace * 1000
+const markerLifetimeUs = ({ pace }: Plan): Micros => MARKER_SECONDS * pace * 1000
 
-/** What stays the same from one engine step to the next. */
-interface Still {
+/** The parts of a scene that change only with a simulation step, not with every frame. */
+interface StepData {
   readonly nodes: readonly NodeModel[]
   readonly links: readonly LinkModel[]
-  readonly ties: readonly NodeGroup[]
+  readonly groups: readonly NodeGroup[]
   readonly clients: ReadonlySet<NodeId>
   readonly isUp: (id: NodeId) => boolean
   readonly packets: readonly PacketModel[]
-  readonly endings: readonly Ending[]
+  readonly undelivered: readonly UndeliveredEvent[]
   readonly receipts: readonly Receipt[]
-  readonly named: NameOf
-  readonly endangered: Risks
+  readonly nameOf: NameLookup
+  readonly risks: WriteRisks
   readonly hidden: SceneInput['hidden']
-  radii(layout: Layout): (id: NodeId) => number
+  getRadii(layout: StageLayout): (id: NodeId) => number
 }
 
-const stills = new WeakMap<World, Still>()
+const stepDataCache = new WeakMap<World, StepData>()
 
-function stillOf({ world, plan, trace, traced, endangered, hidden }: SceneInput): Still {
-  const known = stills.get(world)
-  if (known && known.endangered === endangered && known.hidden === hidden) return known
-  const names = new Map(world.nodes.map(({ state: now }) => [now.id, nameOf(plan, now.id)]))
-  const named: NameOf = (id) => names.get(id) ?? id
+function getStepData({ world, plan, trace, eventCount, risks, hidden }: SceneInput): StepData {
+  const cached = stepDataCache.get(world)
+  if (cached && cached.risks === risks && cached.hidden === hidden) return cached
+  const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
+  const nameOf: NameLookup = (id) => names.get(id) ?? id
   const clients = new Set(world.nodes.filter((view) => view.client).map((view) => view.state.id))
-  const isOpen = ({ from, to }: Pick<MessageId, 'from' | 'to'>) => !hidden?.has(from) && !hidden?.has(to)
-  const isCovered = hidden !== undefined && hidden === coveredIn(plan)
-  const ties = tiesOf(world, plan, hidden)
-  const turnedTo = (client: NodeId) => spokenTo(client, trace, traced, plan)
-  const links = linksOf(
+  const isVisible = ({ from, to }: Pick<MessageId, 'from' | 'to'>) => !hidden?.has(from) && !hidden?.has(to)
+  const isCovered = hidden !== undefined && hidden === getCoveredNodes(plan)
+  const groups = getNodeGroups(world, plan, hidden)
+  const getLastContacted = (client: NodeId) => getLastContactedServers(client, trace, eventCount, plan)
+  const links = buildLinkModels(
     world,
     plan,
-    named,
-    turnedTo,
-    ties.some(({ nodeIds: ends }) => ends.length > 1),
-  ).map((link) => (isOpen({ from: link.a, to: link.b }) ? link : unhurt(link)))
-  // Once a cut is healed, nothing tells any more of what it stopped.
-  const whole = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [pairKey(a, b)] : [])))
-  const isHealed = ({ why, birth }: Ending) => why === 'blocked' && whole.has(pairKey(birth.from, birth.to))
-  const downs = new Set(
-    world.nodes.flatMap(({ state: now }) => (now.up === 'down' && !hidden?.has(now.id) ? now.id : [])),
+    nameOf,
+    getLastContacted,
+    groups.some(({ nodeIds }) => nodeIds.length > 1),
+  ).map((link) => (isVisible({ from: link.a, to: link.b }) ? link : withoutLinkFaults(link)))
+  // Hide the markers of blocked messages once their link is healed.
+  const intact = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [pairKey(a, b)] : [])))
+  const isHealed = ({ why, birth }: UndeliveredEvent) => why === 'blocked' && intact.has(pairKey(birth.from, birth.to))
+  const downNodes = new Set(
+    world.nodes.flatMap(({ state }) => (state.up === 'down' && !hidden?.has(state.id) ? state.id : [])),
   )
-  const still: Still = {
-    nodes: looksOf(world, plan.protocol, named, endangered, plan.scenario.stage).map((look) =>
-      hidden?.has(look.id) ? silent(look, isCovered ? strings.covered() : strings.silent()) : look,
+  const stepData: StepData = {
+    nodes: buildNodeModels(world, plan.protocol, nameOf, risks, plan.scenario.stage).map((model) =>
+      hidden?.has(model.id) ? toSilentNodeModel(model, isCovered ? strings.covered() : strings.silent()) : model,
     ),
     links,
-    ties,
+    groups,
     clients,
-    isUp: (id) => !downs.has(id),
-    // What is sent to somebody of whom nothing is heard is seen to leave; whether it arrives is not known.
-    packets: packetsOf(world, plan, named).flatMap((look) => {
-      if (isOpen(look.birth)) return look
-      if (!hidden?.has(look.birth.from)) return { ...look, barred: false }
-      return isCovered && !look.barred ? look : []
+    isUp: (id) => !downNodes.has(id),
+    // Show messages sent to a hidden node, but do not reveal whether they will be blocked.
+    packets: buildPacketModels(world, plan, nameOf).flatMap((model) => {
+      if (isVisible(model.messageId)) return model
+      if (!hidden?.has(model.messageId.from)) return { ...model, isBlocked: false }
+      return isCovered && !model.isBlocked ? model : []
     }),
-    endings: endingsOf(trace, traced, world.at - lastsUs(plan)).filter(
-      (ending) => !isHealed(ending) && isOpen(ending.birth),
+    undelivered: getUndeliveredEvents(trace, eventCount, world.at - markerLifetimeUs(plan)).filter(
+      (event) => !isHealed(event) && isVisible(event.birth),
     ),
-    receipts: receiptsOf(world.operations, endangered, trace, plan),
-    named,
-    endangered,
+    receipts: buildReceipts(world.operations, risks, trace, plan),
+    nameOf,
+    risks,
     hidden,
-    radii:
+    getRadii:
       ({ sizes }) =>
       (id) =>
         clients.has(id) ? sizes.client : sizes.radius,
   }
-  stills.set(world, still)
-  return still
+  stepDataCache.set(world, stepData)
+  return stepData
 }
 
-/** Each once, as the first one who is up knows of it. */
-function tiesOf({ nodes }: World, { protocol }: Plan, hidden: SceneInput['hidden']): readonly NodeGroup[] {
-  const ties = new Map<string, NodeGroup>()
-  for (const { state: now } of nodes) {
-    if (now.up !== 'up' || hidden?.has(now.id)) continue
-    for (const mark of marksOf(protocol, now)) if (mark.is === 'tie' && !ties.has(mark.key)) ties.set(mark.key, mark)
+/** Returns each node group once, as reported by the first running node that is not hidden. */
+function getNodeGroups({ nodes }: World, { protocol }: Plan, hidden: SceneInput['hidden']): readonly NodeGroup[] {
+  const groups = new Map<string, NodeGroup>()
+  for (const { state } of nodes) {
+    if (state.up !== 'up' || hidden?.has(state.id)) continue
+    for (const visual of getVisuals(protocol, state))
+      if (visual.is === 'tie' && !groups.has(visual.key)) groups.set(visual.key, visual)
   }
-  return [...ties.values()]
+  return [...groups.values()]
 }

@@ -1,9 +1,9 @@
 import { writeStatusLabels } from '../../lib/write-status.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 
-/** What the stage and everything else say of a run. */
+/** UI strings that describe a run, shared by the stage, the panels and the CLI. */
 export const strings = defineStrings('scene', {
-  thing: 'the {name}',
+  withArticle: 'the {name}',
   comma: '{before}, {next}',
   and: '{before} and {last}',
   andMore: '{before} and {count} more',
@@ -22,7 +22,7 @@ export const strings = defineStrings('scene', {
   down: 'down',
   left: '{time} left',
   silent: 'silent',
-  clockRight: 'clock is right',
+  clockCorrect: 'clock is right',
   clockFast: 'clock {time} fast',
   clockSlow: 'clock {time} slow',
   covered: 'covered',
@@ -32,17 +32,17 @@ export const strings = defineStrings('scene', {
   range: '{first}–{last}',
   entries: { one: '{count} entry', other: '{count} entries' },
   ok: 'OK',
-  saidOk: 'OK, said {server}',
-  saidBy: 'said {server}',
-  wasDone: '{request} → OK',
+  acknowledgedBy: 'OK, said {server}',
+  reportedBy: 'said {server}',
+  requestSucceeded: '{request} → OK',
   refused: 'refused',
-  noAnswer: 'no answer',
-  alone: 'only here',
-  aloneIs: 'only here: {what}',
-  othersDown: 'copies are down',
-  othersDownIs: 'copies are down: {what}',
+  noResponse: 'no answer',
+  onlyCopy: 'only here',
+  onlyCopyOf: 'only here: {what}',
+  copiesDown: 'copies are down',
+  copiesDownOf: 'copies are down: {what}',
   lostWrite: writeStatusLabels.lost,
-  lostWriteIs: `${writeStatusLabels.lost}: {what}`,
+  lostWriteOf: `${writeStatusLabels.lost}: {what}`,
   unsaved: 'not all of it is on disk',
   slowBy: 'slow +{time}',
   waiting: { one: '{count} waiting', other: '{count} waiting' },
@@ -51,7 +51,7 @@ export const strings = defineStrings('scene', {
   link: 'Link {a} – {b}',
   severedLink: '{link}, cut by the partition',
   isCut: 'cut',
-  losing: '{share} lost',
+  lossRate: '{share} lost',
   oneWay: '{what} {from} → {to}',
   side: 'Side {number}',
   cutAt: 'cut at {time}',
@@ -70,8 +70,8 @@ export const strings = defineStrings('scene', {
   wasRefused: '{message}: reached a node that is down',
 })
 
-/** What went wrong for a while, in as few words as fit on a band. */
-export const onBand = defineStrings('bands', {
+/** Short labels for the timeline bands that show how long a fault lasted. */
+export const bandStrings = defineStrings('bands', {
   paused: '{node} paused',
   switched: '{node}: {state}',
   removed: '{node} removed',
@@ -79,8 +79,8 @@ export const onBand = defineStrings('bands', {
   cutOff: '{node} cut off',
 })
 
-/** How things are that a protocol shows, and what promises add to it. */
-export const inState = defineStrings('states', {
+/** Accessible labels for an item in each state. `risk` and `lost` come from checkers, not from the protocol. */
+export const itemStateStrings = defineStrings('states', {
   plain: '{text}',
   open: '{text}, not final',
   sure: '{text}, confirmed',

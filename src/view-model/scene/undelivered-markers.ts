@@ -1,93 +1,100 @@
 import type { Micros, Protocol } from '../../core/engine/protocol.ts'
 import type { LossReason } from '../../core/engine/trace.ts'
-import type { Ending } from './undelivered.ts'
-import { pillText } from './node-face.ts'
+import type { UndeliveredEvent } from './undelivered.ts'
+import { formatMessageLabel } from './protocol-view-cache.ts'
 import type { Point } from './layout/geometry.ts'
-import type { NameOf } from './display-names.ts'
-import { birthKey } from './packets.ts'
+import type { NameLookup } from './display-names.ts'
+import { messageIdToKey } from './packet-model.ts'
 import { strings } from './strings.ts'
-import { along, flown, type Way } from './link-geometry.ts'
+import { getPacketPosition, easePacketProgress, type LinkPath } from './link-geometry.ts'
 
-/** Where a message ended, and why; it fades. */
-export interface End extends Point {
+/** A fading marker that shows where and why a message was not delivered. */
+export interface UndeliveredMarker extends Point {
   readonly key: string
-  readonly why: LossReason
+  readonly reason: LossReason
   readonly text: string
-  /** Where the message set out. */
+  /** The start of the message's path. */
   readonly from: Point
-  /** On which side of the sign its word is liked best. */
+  /** The preferred side of the marker for its label. */
   readonly side: 'left' | 'right'
-  /** 1: new; 0: gone. */
-  readonly strength: number
+  /** Fades from 1 to 0. */
+  readonly opacity: number
   readonly title: string
 }
 
-const MOST_ENDS = 16
-/** An end stays as it is for this share of its time, and fades in the rest. */
-const STEADY = 0.6
+const MAX_MARKERS = 16
+/** The fraction of its lifetime after which a marker starts to fade. */
+const FADE_START = 0.6
 
-/** The newest of them, one for each place: a stream that runs into a crack is one. */
-export function endsOf(
-  endings: readonly Ending[],
+/** Builds markers for the newest undelivered messages, at most one per position. */
+export function buildUndeliveredMarkers(
+  events: readonly UndeliveredEvent[],
   at: Micros,
-  lastsUs: Micros,
+  lifetimeUs: Micros,
   protocol: Protocol,
-  nameOf: NameOf,
-  wayOf: (from: string, to: string) => Way | undefined,
-): readonly End[] {
-  const ends = new Map<string, End>()
-  for (const ending of endings) {
-    const place = placeKey(ending)
-    const age = (at - ending.at) / lastsUs
-    const way = wayOf(ending.birth.from, ending.birth.to)
-    if (ends.size >= MOST_ENDS || age > 1 || ends.has(place) || !way) continue
-    ends.set(place, endOf(ending, place, age, way, pillText(protocol, ending.message, nameOf), nameOf))
+  nameOf: NameLookup,
+  getPath: (from: string, to: string) => LinkPath | undefined,
+): readonly UndeliveredMarker[] {
+  const markers = new Map<string, UndeliveredMarker>()
+  for (const event of events) {
+    const key = getMarkerKey(event)
+    const age = (at - event.at) / lifetimeUs
+    const path = getPath(event.birth.from, event.birth.to)
+    if (markers.size >= MAX_MARKERS || age > 1 || markers.has(key) || !path) continue
+    markers.set(key, buildMarker(event, key, age, path, formatMessageLabel(protocol, event.message, nameOf), nameOf))
   }
-  return [...ends.values()]
+  return [...markers.values()]
 }
 
-/** What meets a crack from both ends, and what comes to a dead node, has one place; the rest ended where it was. */
-function placeKey({ why, birth }: Ending): string {
+/** Returns a key shared by all messages blocked on one link or refused by one node. Other losses get their own. */
+function getMarkerKey({ why, birth }: UndeliveredEvent): string {
   if (why === 'blocked') return `blocked:${[birth.from, birth.to].toSorted().join('|')}`
   if (why === 'refused') return `refused:${birth.to}`
-  return birthKey(birth)
+  return messageIdToKey(birth)
 }
 
-function endOf(ending: Ending, key: string, age: number, way: Way, pill: string, nameOf: NameOf): End {
-  const { birth, why } = ending
-  const { x, y } = pointOf(ending, way)
-  const message = strings.message({ message: pill, from: nameOf(birth.from), to: nameOf(birth.to) })
-  const { title } = endingTexts[why]
+function buildMarker(
+  event: UndeliveredEvent,
+  key: string,
+  age: number,
+  path: LinkPath,
+  label: string,
+  nameOf: NameLookup,
+): UndeliveredMarker {
+  const { birth, why: reason } = event
+  const { x, y } = getMarkerPosition(event, path)
+  const message = strings.message({ message: label, from: nameOf(birth.from), to: nameOf(birth.to) })
+  const { title } = lossTexts[reason]
   return {
     key,
-    why,
+    reason,
     x,
     y,
-    from: way.start,
-    text: endingWord(why),
-    side: sideOf(ending, way),
-    strength: age < STEADY ? 1 : Math.max(0, (1 - age) / (1 - STEADY)),
+    from: path.start,
+    text: formatLossReason(reason),
+    side: getLabelSide(event, path),
+    opacity: age < FADE_START ? 1 : Math.max(0, (1 - age) / (1 - FADE_START)),
     title: title({ message }),
   }
 }
 
-/** Beyond the crack that stopped it; else on the side of whichever node is farther away. */
-function sideOf({ why, progress }: Ending, { start, end }: Way): End['side'] {
+/** Returns the side for the label: beyond the crack for a blocked message, otherwise toward the farther node. */
+function getLabelSide({ why, progress }: UndeliveredEvent, { start, end }: LinkPath): UndeliveredMarker['side'] {
   const isBackwards = why === 'refused' || (why !== 'blocked' && progress >= 0.5)
   return end.x < start.x === isBackwards ? 'right' : 'left'
 }
 
-const endingTexts = {
-  blocked: { word: strings.blocked, title: strings.wasBlocked },
-  lost: { word: strings.lost, title: strings.wasLost },
-  dropped: { word: strings.dropped, title: strings.wasDropped },
-  refused: { word: strings.notReceived, title: strings.wasRefused },
+const lossTexts = {
+  blocked: { label: strings.blocked, title: strings.wasBlocked },
+  lost: { label: strings.lost, title: strings.wasLost },
+  dropped: { label: strings.dropped, title: strings.wasDropped },
+  refused: { label: strings.notReceived, title: strings.wasRefused },
 } as const satisfies Record<LossReason, unknown>
 
-/** `not received`. */
-export const endingWord = (why: LossReason): string => endingTexts[why].word()
+/** Returns a short label for why a message was not delivered, such as `not received`. */
+export const formatLossReason = (reason: LossReason): string => lossTexts[reason].label()
 
-function pointOf({ why, progress }: Ending, way: Way): Point {
-  if (why === 'blocked') return way.barrier
-  return why === 'refused' ? way.doorstep : along(way, flown(progress), false)
+function getMarkerPosition({ why, progress }: UndeliveredEvent, path: LinkPath): Point {
+  if (why === 'blocked') return path.barrier
+  return why === 'refused' ? path.nearReceiver : getPacketPosition(path, easePacketProgress(progress), false)
 }

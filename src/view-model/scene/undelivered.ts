@@ -1,19 +1,23 @@
 import type { Micros } from '../../core/engine/protocol.ts'
 import type { TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 
-/** A message that ended without arriving. */
-export type Ending = TraceEventOf<'gone'>
+/** The trace event for a message that was not delivered. */
+export type UndeliveredEvent = TraceEventOf<'gone'>
 
-/** How far back a look at the trace goes: enough for a busy cluster, and bounded. */
-const MOST_EVENTS = 3000
+/** Limit on how far back the trace is scanned. Enough for a busy cluster. */
+const MAX_SCANNED_EVENTS = 3000
 
-/** The endings among the first `count` events that came at or after `since`; the newest first. */
-export function endingsOf(trace: readonly TraceEvent[], count: number, since: Micros): readonly Ending[] {
-  const endings: Ending[] = []
-  for (let i = count - 1; i >= 0 && i >= count - MOST_EVENTS; i--) {
+/** Returns the undelivered messages at or after `since` among the first `count` events, newest first. */
+export function getUndeliveredEvents(
+  trace: readonly TraceEvent[],
+  count: number,
+  since: Micros,
+): readonly UndeliveredEvent[] {
+  const undelivered: UndeliveredEvent[] = []
+  for (let i = count - 1; i >= 0 && i >= count - MAX_SCANNED_EVENTS; i--) {
     const event = trace[i]
     if (!event || event.at < since) break
-    if (event.kind === 'gone') endings.push(event)
+    if (event.kind === 'gone') undelivered.push(event)
   }
-  return endings
+  return undelivered
 }

@@ -3,33 +3,33 @@ import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { StageOptions } from '../../core/engine/scenario.ts'
 import type { World } from '../../core/engine/world.ts'
-import { faceOf } from './node-face.ts'
-import { roleText } from './nodes.ts'
+import { getNodeView } from './protocol-view-cache.ts'
+import { formatRole } from './node-model.ts'
 
-/** What a scenario's `stage` changes in what is drawn. Nothing of it changes what happens. */
-
-const worlds = memoizeWeak((world: World, plan: Plan): World => {
-  const without = new Set(plan.scenario.stage?.without)
+const filterWorld = memoizeWeak((world: World, plan: Plan): World => {
+  const omitted = new Set(plan.scenario.stage?.without)
   const nodes = world.nodes.filter(
-    ({ state: now, client }) => !without.has(now.id) && (client || !without.has(roleText(faceOf(plan.protocol, now)))),
+    ({ state, client }) =>
+      !omitted.has(state.id) && (client || !omitted.has(formatRole(getNodeView(plan.protocol, state)))),
   )
-  const covered = coveredIn(plan)
+  const covered = getCoveredNodes(plan)
   if (!covered) return { ...world, nodes }
-  // A crack would tell who is cut off.
+  // Hide the partition too: a crack would reveal which nodes are cut off.
   const links = world.links.filter(({ from, to }) => !covered.has(from) && !covered.has(to))
   return { ...world, nodes, links, sides: [] }
 })
 
-/** Without those who are left off the stage, and without the cuts that are covered. */
-export const onStage = (world: World, plan: Plan): World =>
-  plan.scenario.stage?.without || coveredIn(plan) ? worlds(world, plan) : world
+/** Returns the world without the nodes in `stage.without`, and without link faults that reveal covered nodes. */
+export const getVisibleWorld = (world: World, plan: Plan): World =>
+  plan.scenario.stage?.without || getCoveredNodes(plan) ? filterWorld(world, plan) : world
 
-/** A thread would tell what has become of those who are covered. */
-export const hasThread = (plan: Plan): boolean => plan.scenario.stage?.thread !== false && !coveredIn(plan)
+/** Returns true if the conflict line may be drawn. It is hidden if the scenario covers nodes, as it reveals their state. */
+export const showsConflictLine = (plan: Plan): boolean =>
+  plan.scenario.stage?.thread !== false && !getCoveredNodes(plan)
 
-const covers = memoizeWeak((staging: StageOptions): ReadonlySet<NodeId> => new Set(staging.covered))
+const toCoveredSet = memoizeWeak((options: StageOptions): ReadonlySet<NodeId> => new Set(options.covered))
 
-/** Of whom nothing is shown but that they are there; the same set each time. Undefined: the scenario covers nobody. */
-export function coveredIn({ scenario: { stage } }: Plan): ReadonlySet<NodeId> | undefined {
-  return stage?.covered?.length ? covers(stage) : undefined
+/** Returns the nodes whose state the scenario hides (always the same set object), or `undefined` if there are none. */
+export function getCoveredNodes({ scenario: { stage } }: Plan): ReadonlySet<NodeId> | undefined {
+  return stage?.covered?.length ? toCoveredSet(stage) : undefined
 }

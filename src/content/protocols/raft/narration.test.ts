@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { narrate } from '../../../view-model/scene/narrate.ts'
+import { narrateEvent } from '../../../view-model/scene/narrate.ts'
 import { Run } from '../../../runtime/run.ts'
 import { protocol } from './protocol.ts'
 import { campaignAt, raftScenario } from './testing/scenarios.ts'
@@ -15,7 +15,7 @@ function narrateNotes(scenario: Partial<Scenario>, ...notes: readonly string[]):
   const { trace } = timeline
   return trace
     .filter((event) => event.kind === 'note' && notes.includes(event.note))
-    .map((event) => narrate(event, { plan, trace }))
+    .map((event) => narrateEvent(event, { plan, trace }))
 }
 
 test('an added server waits to join and does not start an election', () => {

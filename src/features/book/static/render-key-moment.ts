@@ -6,7 +6,7 @@ import { getFigureStartTime, buildFigureScenario } from '../../../view-model/ess
 import { getFigureCaption } from '../../../view-model/essay/figure-caption.ts'
 import { seekToKeyMoment, skipWarmUp } from '../../../view-model/essay/key-moment.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import type { Box } from '../../../view-model/scene/layout/sizes.ts'
+import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
 import { stillStrip } from '../../../ui/timeline/strip/still.ts'
@@ -29,7 +29,7 @@ export async function tellingOf(figure: Figure, origin: Scenario, { sections }: 
   const run = player.run()
   const { at, moment } = player.getState()
   const { strip } = figure
-  const still = async (size: Pick<Box, 'width' | 'height'>) =>
+  const still = async (size: Pick<StageBox, 'width' | 'height'>) =>
     strip ? stillStrip(run, strip, { ...size, scale: 1 }) : drawStill(run, at, { ...size, scale: 1 })
   return {
     sentence: getFigureCaption(figure, {}, run, moment),

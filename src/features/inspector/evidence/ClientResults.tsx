@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
@@ -99,7 +99,7 @@ function Each({ rows, chosen }: { rows: Group['rows']; chosen: string | undefine
   const player = usePlayer()
   const select = useUi((ui) => ui.select)
   const one = rows.find(({ op }) => op === chosen)
-  const time = one?.lostAt === undefined ? undefined : timeText(one.lostAt, player.run().plan)
+  const time = one?.lostAt === undefined ? undefined : formatTime(one.lostAt, player.run().plan)
   return (
     <div className="px-3 pb-2">
       {rows.length > 1 && (

@@ -1,5 +1,5 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import { listOf, nameOf } from '../../../view-model/scene/display-names.ts'
+import { formatList, getNodeName } from '../../../view-model/scene/display-names.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import { spellCount } from '../../../view-model/narration/counterfactual/phrases.ts'
 import {
@@ -30,7 +30,7 @@ export function FailureCombinations() {
     of: spellCount(servers.length),
   })
   const labelOf = ({ crashed: dead, isFatal }: FailureCombination) =>
-    strings[isFatal ? 'fatalWay' : 'harmlessWay']({ servers: listOf(dead.map((id) => nameOf(run.plan, id))) })
+    strings[isFatal ? 'fatalWay' : 'harmlessWay']({ servers: formatList(dead.map((id) => getNodeName(run.plan, id))) })
   const play = (way: FailureCombination) => {
     player.editScript(buildCrashScript(all, way))
     player.seek(msToMicros(lines[0]?.atMs ?? 0) - run.plan.pace * BEFORE_MS)

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react'
-import { brokenText, nameOf } from '../../../view-model/scene/display-names.ts'
+import { formatViolationTime, getNodeName } from '../../../view-model/scene/display-names.ts'
 import { Section } from '../../../ui/components/Section.tsx'
 import { showEvidence, inspect, showOperation } from '../../../ui/state/reveal.ts'
 import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
@@ -8,8 +8,8 @@ import { pledgesAt, type GuaranteeStatus } from '../../../ui/state/guarantee-sta
 import { strings } from './strings.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { linearizationAt } from '../../../runtime/verdicts.ts'
-import { forPeople } from '../../../view-model/scene/narrate.ts'
-import { callText, requestText } from '../../../view-model/scene/requests.ts'
+import { humanizeText } from '../../../view-model/scene/narrate.ts'
+import { formatHistoryOp, formatRequest } from '../../../view-model/scene/format-requests.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { lazily } from '../../../ui/components/lazy-component.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
@@ -79,7 +79,7 @@ function Standing({ pledge, isOver }: { pledge: GuaranteeStatus; isOver: boolean
       return (
         <span className={`${look} font-bold text-lost`}>
           <span aria-hidden="true">✕ </span>
-          {strings.brokenAt({ time: brokenText(pledge, plan) })}
+          {strings.brokenAt({ time: formatViolationTime(pledge, plan) })}
         </span>
       )
     case 'holding':
@@ -123,12 +123,12 @@ function Shown({ pledge }: { pledge: GuaranteeStatus }) {
               isPressed={selection?.kind === 'op' && selection.id === record.op.id}
               onPick={() => showOperation(player, record)}
             >
-              {nameOf(plan, record.client)}: {requestText(record.op, plan)}
+              {getNodeName(plan, record.client)}: {formatRequest(record.op, plan)}
             </Evidence>
           ))}
           {nodes.map((id) => (
             <Evidence key={id} onPick={() => inspect(id)}>
-              {nameOf(plan, id)}
+              {getNodeName(plan, id)}
             </Evidence>
           ))}
         </ul>
@@ -165,7 +165,7 @@ function NoOrder() {
   const calls = new Map(found.calls.map((call) => [call.id, call]))
   return (
     <>
-      <p className="my-2 font-semibold">{strings.longestOrder({ call: callText(culprit) })}</p>
+      <p className="my-2 font-semibold">{strings.longestOrder({ call: formatHistoryOp(culprit) })}</p>
       <OrderWithPlaces {...{ order, places, calls, selected }} onSelect={(id) => select({ kind: 'op', id })} />
     </>
   )
@@ -175,6 +175,6 @@ function noOrderAt(player: Player) {
   const run = player.run()
   const { history, result } = linearizationAt(run, player.getState().moment)
   if (result.holds !== false) return undefined
-  const places = result.places.map(({ after, why }) => ({ after, why: forPeople(why, run.plan) }))
+  const places = result.places.map(({ after, why }) => ({ after, why: humanizeText(why, run.plan) }))
   return { ...result, places, calls: history.calls }
 }

@@ -2,8 +2,8 @@ import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { InFlightMessage } from '../../../core/engine/world.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { dropLine } from '../../../ui/stage/input/intervention-builders.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
-import { pillText } from '../../../view-model/scene/node-face.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { formatMessageLabel } from '../../../view-model/scene/protocol-view-cache.ts'
 import { intervene } from '../../../ui/state/intervene.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
@@ -45,7 +45,7 @@ function OneFlight({ birth, when, pill }: Shown) {
   const player = usePlayer()
   const openMenu = useUi((ui) => ui.openMenu)
   const { plan } = player.run()
-  const way = `${nameOf(plan, birth.from)} → ${nameOf(plan, birth.to)}`
+  const way = `${getNodeName(plan, birth.from)} → ${getNodeName(plan, birth.to)}`
   const message = `${pill}, ${way}`
   return (
     <li className="flex items-center text-14">
@@ -75,7 +75,7 @@ function flightsAt(player: Player) {
   const { inFlight: flights } = player.world()
   const kinds = new Map<string, Shown[]>()
   for (const flight of flights.slice(0, MOST)) {
-    const pill = pillText(plan.protocol, flight.message, (id) => nameOf(plan, id))
+    const pill = formatMessageLabel(plan.protocol, flight.message, (id) => getNodeName(plan, id))
     kinds.set(pill, [...(kinds.get(pill) ?? []), viewOf(flight, at, pill)])
   }
   return {

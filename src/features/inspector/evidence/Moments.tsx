@@ -1,6 +1,6 @@
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
-import { narrate } from '../../../view-model/scene/narrate.ts'
+import { narrateEvent } from '../../../view-model/scene/narrate.ts'
 import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
 import { strings } from './strings.ts'
 
@@ -25,7 +25,7 @@ export function Moments({ moments }: { moments: readonly Told[] }) {
             className={`flex min-h-11 w-full items-baseline gap-3 py-2.5 text-start outline-offset-[-3px] hover:bg-bg ${isBroken ? 'text-lost' : ''}`}
           >
             <span className={`w-17 shrink-0 font-mono text-14 ${isBroken ? '' : 'text-muted'}`}>
-              {timeText(at, plan)}
+              {formatTime(at, plan)}
             </span>
             <span className={isBroken === undefined ? 'text-14' : 'font-semibold'}>{words}</span>
           </button>
@@ -46,7 +46,7 @@ export function SoFar() {
     return getRecentNarratedEvents(run, player.getState().moment, MOST).map((event) => ({
       key: String(event.id),
       at: event.at,
-      words: narrate(event, { plan, trace: timeline.trace }),
+      words: narrateEvent(event, { plan, trace: timeline.trace }),
     }))
   })
   return events.length === 0 ? (

@@ -1,8 +1,8 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { brokenText } from '../../../view-model/scene/display-names.ts'
-import { durationText } from '../../../view-model/scene/units.ts'
+import { formatViolationTime } from '../../../view-model/scene/display-names.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
 import type { CounterfactualDiff } from '../../../view-model/narration/counterfactual/diff-results.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { getMetricName, formatNumber } from '../../../view-model/narration/format-metrics.ts'
@@ -22,7 +22,7 @@ export function rowsOf({ verdicts: broken, metrics: measured }: CounterfactualDi
   const standing = (verdict: Verdict) => ({
     text:
       verdict.holds === false
-        ? strings.brokenAt({ time: brokenText(verdict, plan) })
+        ? strings.brokenAt({ time: formatViolationTime(verdict, plan) })
         : verdict.isVacuous
           ? strings.notJudged()
           : verdict.holds === null
@@ -53,5 +53,5 @@ export function rowsOf({ verdicts: broken, metrics: measured }: CounterfactualDi
 
 function amountText(measure: string, value: number, { protocol }: Plan): string {
   if (measure === 'leaderlessMs' && value === 0) return strings.never()
-  return measure.endsWith('Ms') ? durationText(msToMicros(value), protocol) : formatNumber(value)
+  return measure.endsWith('Ms') ? formatDuration(msToMicros(value), protocol) : formatNumber(value)
 }

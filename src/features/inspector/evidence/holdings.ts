@@ -2,9 +2,9 @@ import type { WriteDurability } from '../../../core/checkers/write-status.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getHiddenNodes } from '../../../runtime/player/spoilers.ts'
 import type { Collection, ItemState } from '../../../core/engine/visuals.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
-import { marksOf, placesOf } from '../../../view-model/scene/node-face.ts'
-import { requestText } from '../../../view-model/scene/requests.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { getVisuals, getCollections } from '../../../view-model/scene/protocol-view-cache.ts'
+import { formatRequest } from '../../../view-model/scene/format-requests.ts'
 import { rangeText } from './groups.ts'
 import { isFresh } from './settled.ts'
 import { isAsking } from '../../../ui/state/is-asking.ts'
@@ -46,14 +46,14 @@ export function holdingsAt(player: Player): Holdings | undefined {
   const hidden = getHiddenNodes(player)
   const seen = servers.filter(({ id }) => !hidden.nodes.has(id))
   const keepsLog = servers.some((node) =>
-    placesOf(plan.protocol, node).some(({ key, items: things }) => key === 'log' && things.length > 0),
+    getCollections(plan.protocol, node).some(({ key, items: things }) => key === 'log' && things.length > 0),
   )
   if (!keepsLog) return undefined
   const fates = run.writeStatusesAt(player.getState().moment)
-  const logs = seen.map((node) => ({ node, states: statesIn(placesOf(plan.protocol, node)) }))
+  const logs = seen.map((node) => ({ node, states: statesIn(getCollections(plan.protocol, node)) }))
   // Where each server has a part of the data, writes to different parts are in no one order.
   const isInParts = servers.some((node) =>
-    marksOf(plan.protocol, node).some((mark) => mark.is === 'tie' && mark.as === 'part'),
+    getVisuals(plan.protocol, node).some((mark) => mark.is === 'tie' && mark.as === 'part'),
   )
   const spans: Building[] = []
   for (const { op, calledAt } of player.world().operations) {
@@ -69,7 +69,7 @@ export function holdingsAt(player: Player): Holdings | undefined {
       (span) => span.fate === fate && span.has.join() === has.join(),
     )
     if (isFresh(calledAt, player) && !alike) continue
-    const text = requestText(op, plan)
+    const text = formatRequest(op, plan)
     if (alike) {
       alike.texts.push(text)
       alike.ops.push(op.id)
@@ -79,7 +79,7 @@ export function holdingsAt(player: Player): Holdings | undefined {
     spans: spans.map(({ ops, texts, fate }) => ({ op: ops.at(-1) ?? '', ops, text: spanText(texts), fate })),
     holders: seen.map(({ id, up }, place) => ({
       id,
-      name: nameOf(plan, id),
+      name: getNodeName(plan, id),
       isDown: up === 'down',
       has: spans.map(({ has }) => has[place]),
     })),

@@ -1,4 +1,4 @@
-import { nameOf } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { actionsFor } from '../../../ui/stage/input/actions.ts'
 import { intervene } from '../../../ui/state/intervene.ts'
 import { Button } from '../../../ui/components/Button.tsx'
@@ -11,7 +11,7 @@ import { beliefsOf } from './beliefs.ts'
 import { summaryOf, type NodeSummary, holdingsOf, type StateRow } from './node.ts'
 import { NodeChart, NodeTimers } from '../../statechart/NodeChart.tsx'
 import { strings } from './strings.ts'
-import { looksOf } from '../../../view-model/scene/nodes.ts'
+import { buildNodeModels } from '../../../view-model/scene/node-model.ts'
 
 /** The selected node: what it is, how it got there, what it remembers, and how to break it. */
 export function NodeDetails() {
@@ -19,7 +19,7 @@ export function NodeDetails() {
   const select = useUi((ui) => ui.select)
   const selected = useUi(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
   const { nodes, summary } = useView(() => ({
-    nodes: player.world().nodes.map(({ state: now }) => ({ id: now.id, name: nameOf(player.run().plan, now.id) })),
+    nodes: player.world().nodes.map(({ state: now }) => ({ id: now.id, name: getNodeName(player.run().plan, now.id) })),
     summary: selected === undefined ? undefined : summaryOf(player, selected),
   }))
   return (
@@ -144,7 +144,7 @@ const nothing = new Map<string, never>()
 function EveryNode() {
   const nodes = useView((player) => {
     const { plan } = player.run()
-    const looks = looksOf(player.world(), plan.protocol, (id) => nameOf(plan, id), nothing)
+    const looks = buildNodeModels(player.world(), plan.protocol, (id) => getNodeName(plan, id), nothing)
     return looks.map(({ id, title }) => {
       const { clock = '', timers = [] } = summaryOf(player, id) ?? {}
       return { id, title, timers, facts: [strings.clock({ clock }), ...holdingsOf(player, id)] }

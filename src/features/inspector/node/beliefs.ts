@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { NodeView } from '../../../core/engine/world.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { listOf, nameOf, timeText } from '../../../view-model/scene/display-names.ts'
-import { faceOf } from '../../../view-model/scene/node-face.ts'
-import { isCut } from '../../../view-model/scene/links.ts'
+import { formatList, getNodeName, formatTime } from '../../../view-model/scene/display-names.ts'
+import { getNodeView } from '../../../view-model/scene/protocol-view-cache.ts'
+import { isLinkBlocked } from '../../../view-model/scene/link-model.ts'
 import { isAsking } from '../../../ui/state/is-asking.ts'
 import { strings } from './strings.ts'
 
@@ -20,28 +20,32 @@ export function beliefsOf(player: Player, id: NodeId): readonly Belief[] {
   const world = player.world()
   const view = world.nodes.find(({ state: now }) => now.id === id)
   if (!view || view.client || view.state.up === 'down') return []
-  const names = (nodes: readonly NodeView[]) => listOf(nodes.map(({ state: now }) => nameOf(plan, now.id)))
+  const names = (nodes: readonly NodeView[]) => formatList(nodes.map(({ state: now }) => getNodeName(plan, now.id)))
   const servers = world.nodes.filter(({ state: now, client }) => !client && now.id !== id)
-  const leaders = servers.filter(({ state: now }) => now.up !== 'down' && faceOf(plan.protocol, now).kind === 'leader')
+  const leaders = servers.filter(
+    ({ state: now }) => now.up !== 'down' && getNodeView(plan.protocol, now).kind === 'leader',
+  )
   const beliefs: Belief[] = []
 
   // Whoever was appointed leads nobody whom others could lead too.
-  if (faceOf(plan.protocol, view.state).kind === 'leader' && plan.protocol.leaderTitle !== null) {
+  if (getNodeView(plan.protocol, view.state).kind === 'leader' && plan.protocol.leaderTitle !== null) {
     const isWrong = leaders.length > 0
     const truth = isWrong ? strings.soDo({ count: leaders.length, who: names(leaders) }) : strings.itAlone()
     beliefs.push({ belief: strings.iLead(), truth, isWrong })
   }
 
-  const cutOff = servers.filter(({ state: now }) => isCut(id, now.id, world) || isCut(now.id, id, world))
+  const cutOff = servers.filter(
+    ({ state: now }) => isLinkBlocked(id, now.id, world) || isLinkBlocked(now.id, id, world),
+  )
   if (cutOff.length > 0) {
     beliefs.push({ belief: strings.wayTo({ who: names(cutOff) }), truth: strings.isCut(), isWrong: false })
   }
 
   const { at } = player.getState()
   const clock = view.clock.wall + (at - world.at)
-  if (timeText(clock, plan) !== timeText(at, plan)) {
-    const truth = strings.itIs({ time: timeText(at, plan) })
-    beliefs.push({ belief: strings.itIs({ time: timeText(clock, plan) }), truth, isWrong: false })
+  if (formatTime(clock, plan) !== formatTime(at, plan)) {
+    const truth = strings.itIs({ time: formatTime(at, plan) })
+    beliefs.push({ belief: strings.itIs({ time: formatTime(clock, plan) }), truth, isWrong: false })
   }
 
   if (isAsking(player)) return beliefs

@@ -2,13 +2,13 @@ import type { Plan } from '../../../core/engine/plan.ts'
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { World } from '../../../core/engine/world.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { nameOf, timeText } from '../../../view-model/scene/display-names.ts'
-import { faceOf, placesOf } from '../../../view-model/scene/node-face.ts'
-import { withNames } from '../../../view-model/scene/narrate.ts'
-import { roleText, troublesOf } from '../../../view-model/scene/nodes.ts'
-import { inState } from '../../../view-model/scene/strings.ts'
-import { pilesOf } from '../../../view-model/scene/node-storage.ts'
-import { durationText, offsetText } from '../../../view-model/scene/units.ts'
+import { getNodeName, formatTime } from '../../../view-model/scene/display-names.ts'
+import { getNodeView, getCollections } from '../../../view-model/scene/protocol-view-cache.ts'
+import { withNodeNames } from '../../../view-model/scene/narrate.ts'
+import { formatRole, describeNodeFaults } from '../../../view-model/scene/node-model.ts'
+import { itemStateStrings } from '../../../view-model/scene/strings.ts'
+import { buildCollectionModels } from '../../../view-model/scene/node-storage.ts'
+import { formatDuration, formatTimeOffset } from '../../../view-model/scene/format-duration.ts'
 import { splitCamelCase } from '../../../view-model/narration/format-metrics.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { strings } from './strings.ts'
@@ -43,32 +43,32 @@ export function summaryOf(player: Player, id: string): NodeSummary | undefined {
   if (!view) return undefined
   const isProgram = plan.protocol.source !== undefined && !view.client
   const { state: now, clock, timers } = view
-  const face = faceOf(plan.protocol, now)
+  const face = getNodeView(plan.protocol, now)
   const { epoch } = face
   const clockFacts = [
-    timeText(clock.wall + (at - world.at), plan),
-    ...(clock.offset === 0 ? [] : [offsetText(clock.offset, plan.protocol)]),
+    formatTime(clock.wall + (at - world.at), plan),
+    ...(clock.offset === 0 ? [] : [formatTimeOffset(clock.offset, plan.protocol)]),
     ...(clock.driftPpm === 0 ? [] : [strings.drifts({ ppm: clock.driftPpm })]),
   ]
   return {
     id,
-    name: nameOf(plan, id),
-    label: epoch === undefined ? roleText(face) : strings.ofTerm({ role: roleText(face), term: epoch }),
+    name: getNodeName(plan, id),
+    label: epoch === undefined ? formatRole(face) : strings.ofTerm({ role: formatRole(face), term: epoch }),
     up: now.up,
     clock: clockFacts.join(', '),
     timers: timers.map(({ name, dueAt }) =>
       strings.timer({
         timer: translate(splitCamelCase(name)),
-        duration: durationText(Math.max(0, dueAt - at), plan.protocol),
+        duration: formatDuration(Math.max(0, dueAt - at), plan.protocol),
       }),
     ),
-    troubles: troublesOf(view),
+    troubles: describeNodeFaults(view),
     isProgram,
     rows: (isProgram ? programRows : rowsOf)(now.context, view.disk ?? initialDisk(now, plan, world)).map(
       ({ memory, disk, ...row }) => ({
         ...row,
-        memory: withNames(memory, plan),
-        ...(disk !== undefined && { disk: withNames(disk, plan) }),
+        memory: withNodeNames(memory, plan),
+        ...(disk !== undefined && { disk: withNodeNames(disk, plan) }),
       }),
     ),
   }
@@ -79,11 +79,11 @@ export function holdingsOf(player: Player, id: string): readonly string[] {
   const { plan } = player.run()
   const now = player.world().nodes.find((node) => node.state.id === id)?.state
   if (!now) return []
-  return placesOf(plan.protocol, now).flatMap((place) =>
-    pilesOf([place], new Map(), (each) => nameOf(plan, each)).map(({ name, bundles }) =>
+  return getCollections(plan.protocol, now).flatMap((place) =>
+    buildCollectionModels([place], new Map(), (each) => getNodeName(plan, each)).map(({ name, groups: bundles }) =>
       strings.holds({
         place: name,
-        things: bundles.map(({ text, state }) => inState[state]({ text })).join('; '),
+        things: bundles.map(({ text, state }) => itemStateStrings[state]({ text })).join('; '),
       }),
     ),
   )

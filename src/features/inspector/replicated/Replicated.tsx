@@ -2,13 +2,13 @@ import { Section } from '../../../ui/components/Section.tsx'
 import { useView, usePlayer } from '../../../ui/state/usePlayer.ts'
 import { replicatedAt, type Danger, type MatrixNode } from './matrices.ts'
 import { useRef, useEffect, type RefObject, useState } from 'react'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { useUi, type Selection } from '../../../ui/state/ui-store.ts'
 import type { Column, Matrix } from './matrix.ts'
 import { useGridWalk } from './useGridWalk.ts'
 import { strings } from './strings.ts'
 import { type Item, getItemContent } from '../../../core/engine/visuals.ts'
-import { named } from '../../../view-model/scene/node-face.ts'
+import { replaceIdsWithNames } from '../../../view-model/scene/protocol-view-cache.ts'
 import { translate } from '../../../lib/i18n.ts'
 
 /** What lies on the nodes, aligned, place by place; nothing while nobody holds anything. */
@@ -36,7 +36,7 @@ interface GridProps {
 function Grid({ label, matrix, nodes, dangers }: GridProps) {
   const { columns, rows, hidden, isLog } = matrix
   const { plan } = usePlayer().run()
-  const nameIn = (id: string) => nameOf(plan, id)
+  const nameIn = (id: string) => getNodeName(plan, id)
   const selection = useUi((ui) => ui.selection)
   const select = useUi((ui) => ui.select)
   const pane = useRef<HTMLDivElement>(null)
@@ -247,7 +247,7 @@ export function cellText(
   nameIn: (id: string) => string,
 ): string {
   const danger = op === undefined ? undefined : dangers[op]
-  const title = named(translate(whole ?? text), nameIn)
+  const title = replaceIdsWithNames(translate(whole ?? text), nameIn)
   return danger ? strings[danger]({ title }) : title
 }
 
@@ -258,7 +258,7 @@ const fitted = (text: string): string => (text.length > LONGEST ? `…${text.sli
 
 /** What a cell shows: of a long list its end, and its version only where no column says it. */
 export function cellBrief({ version, ...cell }: Item, nameIn: (id: string) => string): string {
-  const text = fitted(named(cell.text, nameIn))
+  const text = fitted(replaceIdsWithNames(cell.text, nameIn))
   if (typeof cell.at === 'number' || version === undefined) return text
-  return getItemContent({ ...cell, text, version: named(version, nameIn) })
+  return getItemContent({ ...cell, text, version: replaceIdsWithNames(version, nameIn) })
 }

@@ -2,8 +2,8 @@ import type { View, NodeState } from '../../../core/engine/protocol.ts'
 import type { Collection } from '../../../core/engine/visuals.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getHiddenNodes, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
-import { faceOf, placesOf } from '../../../view-model/scene/node-face.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { getNodeView, getCollections } from '../../../view-model/scene/protocol-view-cache.ts'
 import { endangeredAt } from '../../../ui/state/at-risk-writes.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { matrixOf, type Matrix } from './matrix.ts'
@@ -38,7 +38,7 @@ export function replicatedAt(player: Player): Replicated {
     .map(({ state: now }) => now)
   const held = new Map<string, Collection>()
   for (const state of states)
-    for (const place of placesOf(protocol, state))
+    for (const place of getCollections(protocol, state))
       if (place.items.length > 0 && !held.has(place.key)) held.set(place.key, place)
   // Only rows are copies of each other.
   const holderOf =
@@ -47,17 +47,17 @@ export function replicatedAt(player: Player): Replicated {
       id: state.id,
       isDown: state.up === 'down',
       isOwn: as !== 'row' || protocol.replicates === false || protocol.isReplica?.(state, undefined, states) === false,
-      things: placesOf(protocol, state).find((place) => place.key === key)?.items ?? [],
+      things: getCollections(protocol, state).find((place) => place.key === key)?.items ?? [],
     })
   return {
     nodes: states.map((state) => ({
       id: state.id,
-      name: nameOf(plan, state.id),
-      standing: state.up === 'up' ? termIn(faceOf(protocol, state)) : strings[state.up](),
+      name: getNodeName(plan, state.id),
+      standing: state.up === 'up' ? termIn(getNodeView(protocol, state)) : strings[state.up](),
     })),
     places: [...held.values()].map((place) => {
       const matrix = matrixOf(states.map(holderOf(place)))
-      const columns = matrix.columns.map((column) => ({ ...column, name: nameOf(plan, column.name) }))
+      const columns = matrix.columns.map((column) => ({ ...column, name: getNodeName(plan, column.name) }))
       return { title: translate(place.name), ...matrix, columns }
     }),
     dangers: isOutcomeHidden(player) ? {} : Object.fromEntries(endangeredAt(run, player.getState().moment)),

@@ -9,7 +9,7 @@ import { strings } from './strings.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { InterventionStatus } from '../../../core/engine/world.ts'
 import { describeIntervention } from '../../../view-model/scene/intervention-labels.ts'
-import { forPeople } from '../../../view-model/scene/narrate.ts'
+import { humanizeText } from '../../../view-model/scene/narrate.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { keysOf } from '../../../ui/components/react-keys.ts'
@@ -107,7 +107,7 @@ function Line({ line, words, state, onMove, onDelete }: LineProps) {
       <div className="min-w-0 py-1">
         <p className="text-14">{words}</p>
         <p className={`text-13 ${state?.state === 'unfit' ? 'font-semibold text-lost' : 'text-muted'}`}>
-          {stateText(state, (text) => translate(forPeople(text, player.run().plan)))}
+          {stateText(state, (text) => translate(humanizeText(text, player.run().plan)))}
         </p>
       </div>
       <Button aria-label={strings.delete({ act: words })} className="text-muted" onClick={onDelete}>

@@ -5,7 +5,7 @@ import { usePlayer, usePlayerState, useView } from '../../../ui/state/usePlayer.
 import { change } from './change.ts'
 import { isJsonEqual } from '../../../core/engine/user-edits.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { knobName } from '../../../view-model/scene/intervention-labels.ts'
+import { getKnobName } from '../../../view-model/scene/intervention-labels.ts'
 import {
   withFixedConfig,
   knobUnderTest,
@@ -55,5 +55,5 @@ function suspectOf(
   const knob = protocol.knobs[name]
   const [value, before] = [config[name], story.knobs?.[name] ?? knob?.default]
   if (!knob || isJsonEqual(value, before)) return undefined
-  return { suspect: knobUnderTest(name, value, before), name: knobName(knob) }
+  return { suspect: knobUnderTest(name, value, before), name: getKnobName(knob) }
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { brokenText } from '../../../view-model/scene/display-names.ts'
+import { formatViolationTime } from '../../../view-model/scene/display-names.ts'
 import { Icon, Octagon } from '../../../ui/components/Icon.tsx'
 import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
 import { showEvidence } from '../../../ui/state/reveal.ts'
@@ -26,7 +26,7 @@ export function VerdictLine({ children }: { children: ReactNode }) {
             <span className="verdict-title">
               <span className="truncate">{worst.title}</span>
               <span className="shrink-0">
-                ✕ {strings.brokenAt({ time: brokenText(worst, plan) })}
+                ✕ {strings.brokenAt({ time: formatViolationTime(worst, plan) })}
                 {others.length > 0 && (
                   <span className="verdict-more">, {strings.andMore({ count: others.length })}</span>
                 )}
@@ -42,7 +42,7 @@ export function VerdictLine({ children }: { children: ReactNode }) {
           type="button"
           className="verdict-other"
           title={verdict.title}
-          aria-label={`${verdict.title}: ${strings.brokenAt({ time: brokenText(verdict, plan) })}`}
+          aria-label={`${verdict.title}: ${strings.brokenAt({ time: formatViolationTime(verdict, plan) })}`}
           onClick={() => showEvidence(player, verdict)}
         >
           <Icon name="octagon" size={14} />

@@ -3,7 +3,7 @@ import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { gradeLink, type ExerciseSpec, type SubmissionGrade } from '../../../runtime/exercise-grading/grade.ts'
 import { hirePlayer } from '../../batch/worker-pool.ts'
 import { strings } from './strings.ts'
-import { listOf } from '../../../view-model/scene/display-names.ts'
+import { formatList } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { whyNot } from '../../lesson/attempt.ts'
 
@@ -45,7 +45,7 @@ export function judgementText(judgement: SubmissionGrade): string {
     case 'elsewhere':
       return strings.elsewhere({ title: translate(judgement.title) })
     case 'strange':
-      return strings.strange({ what: listOf(judgement.changedFields.map((each) => strings[each]())) })
+      return strings.strange({ what: formatList(judgement.changedFields.map((each) => strings[each]())) })
     case 'untouched':
       return strings.untouched()
     case 'judged':

@@ -6,7 +6,7 @@ import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayer } from '../../../ui/state/usePlayer.ts'
 import { deactivateTool } from '../../../ui/stage/tools/active-tool.ts'
 import type { Tool } from '../../../ui/state/target.ts'
-import { hasLinks } from '../../../view-model/scene/links.ts'
+import { hasLinks } from '../../../view-model/scene/link-model.ts'
 import { strings } from '../../../ui/stage/tools/strings.ts'
 
 /** While a tool is in the hand, the sentence asks what it is for. */

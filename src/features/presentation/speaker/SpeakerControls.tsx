@@ -1,4 +1,4 @@
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { CompareButton } from '../../runs/compare/CompareButton.tsx'
 import { StopButtons } from '../Stops.tsx'
 import { toggleDark } from '../keys.ts'
@@ -57,7 +57,7 @@ export function SpeakerControls({ turn }: { turn: (by: 1 | -1) => void }) {
 
 function Now() {
   const player = usePlayer()
-  const now = useView(() => timeText(player.getState().at, player.run().plan))
+  const now = useView(() => formatTime(player.getState().at, player.run().plan))
   return <p className="min-w-20 text-end font-mono text-18 tabular-nums">{now}</p>
 }
 

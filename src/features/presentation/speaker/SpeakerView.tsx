@@ -4,7 +4,7 @@ import { locateAllStops, jumpToStop } from '../../../runtime/player/sync.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { findAdjacentStop, type LocatedStop } from '../../../runtime/player/stops.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { getCaption } from '../../../view-model/narration/caption.ts'
 import { lazily } from '../../../ui/components/lazy-component.tsx'
@@ -80,7 +80,7 @@ function Next({ run, halt, number, count }: NextProps) {
       <h2 id="speaker-next" className="speaker-heading">
         {halt ? strings.next({ number, count }) : strings.noNext()}
         {halt && (
-          <span className="ms-auto font-normal">{strings.at({ time: timeText(halt.moment.at, run.plan) })}</span>
+          <span className="ms-auto font-normal">{strings.at({ time: formatTime(halt.moment.at, run.plan) })}</span>
         )}
       </h2>
       {halt ? (

@@ -10,7 +10,7 @@ import { useUi } from '../../../ui/state/ui-store.ts'
 import { type FixCost, usePrice } from './fix-cost.ts'
 import { isMendedBy } from '../../../ui/state/variant.ts'
 import { strings } from './strings.ts'
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import {
   haveSameInitialState,
   describeDivergence,
@@ -105,7 +105,7 @@ function Parting({ isAlone }: { isAlone: boolean }) {
     const text = isFromBeginning ? strings.apart() : strings.same()
     return <p className={isAlone ? 'text-20 font-bold' : 'text-14 text-muted'}>{text}</p>
   }
-  const time = timeText(parting.at, plan)
+  const time = formatTime(parting.at, plan)
   return (
     <>
       <Button
@@ -114,7 +114,7 @@ function Parting({ isAlone }: { isAlone: boolean }) {
         aria-label={strings.goThere({ time })}
         onClick={() => goTo(player, parting)}
       >
-        {time === timeText(0, plan) ? strings.apart() : strings.sameUntil({ time })}
+        {time === formatTime(0, plan) ? strings.apart() : strings.sameUntil({ time })}
       </Button>
       {isAlone &&
         describeDivergence(parting, plan).map((text) => (

@@ -3,7 +3,7 @@ import type { Verdict } from '../../../core/checkers/verdict.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
@@ -101,7 +101,7 @@ function Standing({ verdict, plan }: { verdict: Verdict | undefined; plan: Plan 
   return (
     <span className="inline-flex items-center gap-1.5 font-bold text-lost">
       <Icon name="octagon" size={14} />
-      {brokeAt >= plan.endsAt ? strings.broken() : strings.brokenSince({ time: timeText(brokeAt, plan) })}
+      {brokeAt >= plan.endsAt ? strings.broken() : strings.brokenSince({ time: formatTime(brokeAt, plan) })}
     </span>
   )
 }

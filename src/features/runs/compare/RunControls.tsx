@@ -1,7 +1,7 @@
 import { usePlayerState, usePlayer } from '../../../ui/state/usePlayer.ts'
 import { SeeTheFix } from '../../lesson/fix.tsx'
 import { useId } from 'react'
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { CompareButton } from './CompareButton.tsx'
 import { runText } from './pair.ts'
@@ -37,7 +37,7 @@ function Runs() {
           return (
             <label
               key={id}
-              title={forkedAt === undefined ? undefined : strings.began({ time: timeText(forkedAt, run.plan) })}
+              title={forkedAt === undefined ? undefined : strings.began({ time: formatTime(forkedAt, run.plan) })}
               className="relative flex h-11 min-w-8 shrink-0 cursor-pointer items-center justify-center gap-1 text-14 font-semibold text-muted has-checked:text-ink has-checked:underline has-checked:decoration-2 has-checked:underline-offset-4 has-focus-visible:outline-[2.5px]"
             >
               {parent !== undefined && <Icon name="fork" size={16} />}

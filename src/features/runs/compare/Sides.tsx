@@ -4,7 +4,7 @@ import './compare.css'
 import { usePair, endComparing, runText, sidesOf } from './pair.ts'
 import { differencesAt, Side } from './Side.tsx'
 import { Octagon, Icon } from '../../../ui/components/Icon.tsx'
-import { listOf } from '../../../view-model/scene/display-names.ts'
+import { formatList } from '../../../view-model/scene/display-names.ts'
 import { type OutcomeSummary, summarizeOutcomes } from '../../../view-model/narration/compare/outcomes.ts'
 import { strings } from './strings.ts'
 import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
@@ -68,7 +68,7 @@ const NAMED = 1
 function promisesText(broken: readonly string[]): string {
   const names = broken.slice(0, NAMED).map((promise) => strings.promise({ promise }))
   const more = broken.length - names.length
-  return listOf(more > 0 ? [...names, strings.moreBroken({ count: more })] : names)
+  return formatList(more > 0 ? [...names, strings.moreBroken({ count: more })] : names)
 }
 
 /** Whoever is better off need not be without fault: that is said, and is no alarm. */

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { Run } from '../../../runtime/run.ts'
-import { isRing } from '../../../view-model/scene/layout/ring-threshold.ts'
+import { usesRingLayout } from '../../../view-model/scene/layout/ring-threshold.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import '../../../ui/stage/stage.css'
@@ -11,7 +11,7 @@ import './board.css'
 import { BoardDrawing } from './drawing.ts'
 import { listenToHands, type Hands } from './pointer-input.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { EntryMenu } from '../../../ui/stage/menu/EntryMenu.tsx'
 import { entriesFor, linkEntriesOf } from './menu-entries.ts'
 import { watchSize } from '../../../ui/stage/draw/resize-observer.ts'
@@ -68,7 +68,9 @@ export function Board({ run }: { run: Run }) {
           <Icon name="plus" size={18} />
           {strings.addClient()}
         </Button>
-        <p className="min-w-64 flex-1 py-1">{isRing(run.plan.nodes.length) ? strings.onRing() : strings.hint()}</p>
+        <p className="min-w-64 flex-1 py-1">
+          {usesRingLayout(run.plan.nodes.length) ? strings.onRing() : strings.hint()}
+        </p>
       </div>
       <BoardMenu plan={run.plan} acts={acts} />
     </section>
@@ -100,9 +102,9 @@ function BoardMenu({ plan, acts }: BoardMenuProps) {
 function titleOf(place: Pointed, plan: Plan): string {
   switch (place.kind) {
     case 'node':
-      return nameOf(plan, place.id)
+      return getNodeName(plan, place.id)
     case 'link':
-      return strings.between({ a: nameOf(plan, place.from), b: nameOf(plan, place.to) })
+      return strings.between({ a: getNodeName(plan, place.from), b: getNodeName(plan, place.to) })
     case 'ground':
       return strings.empty()
   }

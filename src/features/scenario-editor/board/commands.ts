@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { change } from '../draft.ts'
 import { freePlace } from '../edits/fresh.ts'
 import { drawLink, removeLink } from '../edits/links.ts'
@@ -23,7 +23,7 @@ type Drawn = () => ReadonlyMap<NodeId, At>
 
 export function actsOn(plan: Plan, drawn: Drawn): Acts {
   const { scenario } = plan
-  const name = (id: NodeId) => nameOf(plan, id)
+  const name = (id: NodeId) => getNodeName(plan, id)
   const select = (selected: NodeId | null) => useBuilding.setState({ selected })
   return {
     add(kind, at) {

@@ -1,14 +1,14 @@
 import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { World } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { isRing } from '../../../view-model/scene/layout/ring-threshold.ts'
+import { usesRingLayout } from '../../../view-model/scene/layout/ring-threshold.ts'
 import { distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import { layoutOf, type Layout } from '../../../view-model/scene/layout/layout.ts'
-import { ringLayoutOf } from '../../../view-model/scene/layout/ring-layout.ts'
-import type { Placeable } from '../../../view-model/scene/layout/regions.ts'
-import type { Box } from '../../../view-model/scene/layout/sizes.ts'
-import type { Risks } from '../../../view-model/scene/node-storage.ts'
-import { sceneOf, type Scene, type SceneNode } from '../../../view-model/scene/scene.ts'
+import { layOutSmallCluster, type StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import { layOutLargeCluster } from '../../../view-model/scene/layout/ring-layout.ts'
+import type { LayoutNode } from '../../../view-model/scene/layout/stage-columns.ts'
+import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { WriteRisks } from '../../../view-model/scene/node-storage.ts'
+import { buildScene, type Scene, type SceneNode } from '../../../view-model/scene/scene.ts'
 import { SvgNode } from '../../../ui/stage/draw/svg-node.ts'
 import { placeOfHandle } from '../../../ui/stage/draw/details.ts'
 import { Handle } from '../../../ui/stage/input/menu-button.ts'
@@ -18,8 +18,8 @@ import { Nodes } from '../../../ui/stage/draw/nodes.ts'
 import type { At } from '../edits/listed.ts'
 import { strings } from '../strings.ts'
 import { getPlannedLink, type Plan } from '../../../core/engine/plan.ts'
-import { commas } from '../../../view-model/scene/display-names.ts'
-import type { LinkModel } from '../../../view-model/scene/links.ts'
+import { joinWithCommas } from '../../../view-model/scene/display-names.ts'
+import type { LinkModel } from '../../../view-model/scene/link-model.ts'
 import { ownOf, type Own, usualDelay, type Delay } from '../edits/links.ts'
 
 /** Everybody has just begun. */
@@ -27,7 +27,7 @@ const AWAKE = msToMicros(1)
 /** A workload may ask for more than anybody waits for: then they have not. */
 const AWAKE_STEPS = 1000
 
-const nobody: Risks = new Map()
+const nobody: WriteRisks = new Map()
 
 /** The cluster as it will stand on the stage when its run begins, with the things of the stage itself. */
 export class BoardDrawing {
@@ -38,10 +38,10 @@ export class BoardDrawing {
   readonly sign: Handle
   private readonly svg: SVGSVGElement
   private readonly wire: SvgNode<'line'>
-  private box: Box | undefined
+  private box: StageBox | undefined
   private run: Run | undefined
   private world: World | undefined
-  private layout: Layout | undefined
+  private layout: StageLayout | undefined
   private scene: Pick<Scene, 'nodes' | 'links'> | undefined
   /** A node on its way with the pointer. */
   private dragged: { readonly id: NodeId; readonly place: Point } | undefined
@@ -64,7 +64,7 @@ export class BoardDrawing {
     this.sign = new Handle(overlay, signPath, (node) => strings.linkFrom({ node }))
   }
 
-  resize(box: Box): void {
+  resize(box: StageBox): void {
     this.box = box
     this.lay()
   }
@@ -92,7 +92,7 @@ export class BoardDrawing {
 
   /** On a ring everybody has their place. */
   get canMove(): boolean {
-    return this.layout?.berths === undefined
+    return this.layout?.ringSlots === undefined
   }
 
   /** `place`: in the drawing's own pixels; undefined: it is where it was again. */
@@ -126,24 +126,24 @@ export class BoardDrawing {
 
   /** Where everybody stands, as shares. */
   shares(): ReadonlyMap<NodeId, At> {
-    return new Map([...(this.layout?.places ?? [])].map(([id, place]) => [id, this.shareOf(place)]))
+    return new Map([...(this.layout?.positions ?? [])].map(([id, place]) => [id, this.shareOf(place)]))
   }
 
   places(): ReadonlyMap<NodeId, Point> {
     const { layout, dragged } = this
-    const places = layout?.places ?? new Map<NodeId, Point>()
+    const places = layout?.positions ?? new Map<NodeId, Point>()
     return dragged ? new Map([...places, [dragged.id, dragged.place]]) : places
   }
 
   private lay(): void {
     const { run, box } = this
     if (!run || !box) return
-    const placeables = run.plan.nodes.map(({ id, client, at }): Placeable => ({
+    const placeables = run.plan.nodes.map(({ id, client, at }): LayoutNode => ({
       id,
       client,
       ...(at && { at }),
     }))
-    const lay = isRing(placeables.length) ? ringLayoutOf : layoutOf
+    const lay = usesRingLayout(placeables.length) ? layOutLargeCluster : layOutSmallCluster
     this.layout = lay(placeables, [], box)
     const { sizes } = this.layout
     this.svg.style.setProperty('--u', String(sizes.unit))
@@ -157,15 +157,15 @@ export class BoardDrawing {
     if (!run || !world || !layout) return
     const { plan } = run
     const places = this.places()
-    const scene = sceneOf({
+    const scene = buildScene({
       world,
       at: AWAKE,
       plan,
       trace: [],
-      traced: 0,
-      endangered: nobody,
+      eventCount: 0,
+      risks: nobody,
       layout,
-      places,
+      positions: places,
       motion: false,
     })
     const links = scene.links.map((link) => linkLookOf(link, plan))
@@ -179,14 +179,14 @@ export class BoardDrawing {
   private placeSigns(): void {
     const { layout, pointed } = this
     const place = pointed === undefined ? undefined : this.places().get(pointed)
-    const node = this.scene?.nodes.find(({ look }) => look.id === pointed)
+    const node = this.scene?.nodes.find(({ model: look }) => look.id === pointed)
     if (!layout || !place || !node || pointed === undefined) {
       this.menu.hide()
       this.sign.hide()
       return
     }
-    const { name } = node.look
-    const berth = layout.berths?.get(pointed)
+    const { name } = node.model
+    const berth = layout.ringSlots?.get(pointed)
     const away = layout.sizes.radius * 0.72 + 9 * layout.sizes.unit
     const below = berth ? placeOfHandle(place, berth, layout.sizes) : { x: place.x + away, y: place.y + away }
     const above = { x: place.x + (below.y - place.y), y: place.y - (below.x - place.x) }
@@ -213,7 +213,7 @@ function linkLookOf(link: LinkModel, plan: Plan): LinkModel {
     ends.some((to) => from !== to && getPlannedLink(plan, from, to).extraDelays?.length),
   )
   const what = isDrawn ? strings.withExtraDelay({ delay }) : delay
-  return { ...link, line, words, title: strings.linkTitle({ link: link.name, what }) }
+  return { ...link, lineStyle: line, faultLabel: words, title: strings.linkTitle({ link: link.name, what }) }
 }
 
 const wordsOf = ({ delayMs, lossPct }: Own): string =>
@@ -227,8 +227,8 @@ const delayText = ([min, max]: Delay): string =>
 
 /** A node tells where it is; what it has not saved yet is nothing to build with. */
 function nodeLookOf(node: SceneNode, { nodes }: Plan): SceneNode {
-  const { look } = node
+  const { model: look } = node
   const region = nodes.find(({ id }) => id === look.id)?.region ?? ''
-  const title = commas([look.name, look.label, region].filter((words) => words !== ''))
-  return { ...node, look: { ...look, trouble: region, title } }
+  const title = joinWithCommas([look.name, look.label, region].filter((words) => words !== ''))
+  return { ...node, model: { ...look, faultLabel: region, title } }
 }

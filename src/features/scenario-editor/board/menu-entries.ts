@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import type { Entry } from '../../../ui/stage/menu/EntryMenu.tsx'
 import type { FieldSpec } from '../../../ui/stage/input/actions/action.ts'
 import { change } from '../draft.ts'
@@ -29,7 +29,7 @@ export function entriesFor(place: Pointed, plan: Plan, acts: Acts): readonly Ent
 export const linkEntriesOf = (id: NodeId, plan: Plan, acts: Acts): readonly Entry[] =>
   strangersOf(plan.scenario, id).map((other) => ({
     id: `link-${other}`,
-    label: strings.linkToNode({ node: nameOf(plan, other) }),
+    label: strings.linkToNode({ node: getNodeName(plan, other) }),
     go: () => acts.link(id, other),
   }))
 
@@ -39,7 +39,7 @@ function nodeEntries(id: NodeId, plan: Plan, acts: Acts): readonly Entry[] {
     ...(choices.length > 0 ? [{ id: 'link', label: strings.linkTo(), choices, go: () => undefined }] : []),
     { id: 'settings', label: strings.settingsOf(), go: () => showSettings(id) },
     ...(canRemove(plan.scenario, id)
-      ? [{ id: 'remove', label: strings.remove({ node: nameOf(plan, id) }), go: () => acts.remove(id) }]
+      ? [{ id: 'remove', label: strings.remove({ node: getNodeName(plan, id) }), go: () => acts.remove(id) }]
       : []),
   ]
 }

@@ -5,7 +5,7 @@ import { loadProtocol, protocolIds } from '../../../content/protocol-registry.ts
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { createPlan } from '../../../core/engine/plan.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { idsIn } from '../../../view-model/scene/naming.ts'
+import { parseNodeIds } from '../../../view-model/scene/request-targets.ts'
 import { runToEnd, assertKnownCheckIds } from '../../../runtime/verdicts.ts'
 import { asOwn, freePlace, freshScenario, withProtocol } from './fresh.ts'
 import { drawLink, hasLink, ownOf, removeLink, setLink, strangersOf, setNetwork, setRegionDelay } from './links.ts'
@@ -48,7 +48,7 @@ describe.each(protocolIds)('a new scenario of %s', (id) => {
       const line = first && asOperation(scenario, first, operation)
       const { serverArgument: names, takes } = operation
       expect(line?.value !== undefined, operation.op).toBe(takes.includes('value'))
-      const named = names?.in === 'value' ? idsIn(line?.value) : names ? (line?.key?.split('>') ?? []) : ids
+      const named = names?.in === 'value' ? parseNodeIds(line?.value) : names ? (line?.key?.split('>') ?? []) : ids
       expect(named, operation.op).not.toEqual([])
       expect(ids).toEqual(expect.arrayContaining([...named]))
     }

@@ -1,9 +1,9 @@
 import type { OperationSpec, Protocol, NodeId } from '../../../core/engine/protocol.ts'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { isPlain, newValue } from '../../../view-model/scene/requests.ts'
+import { canSubmitFromForm, nextUnusedValue } from '../../../view-model/scene/format-requests.ts'
 import { listed, nodeOf } from './listed.ts'
 import { omit } from '../../../lib/omit.ts'
-import { idsIn, nameable } from '../../../view-model/scene/naming.ts'
+import { parseNodeIds, getServerArgumentOptions } from '../../../view-model/scene/request-targets.ts'
 
 const KEY = 'x'
 /** By then every protocol has whom it needs to answer, a leader for one. */
@@ -29,7 +29,7 @@ const opLine = (scenario: Scenario, operation: OperationSpec): OpSpec | undefine
 
 /** What this scenario can ask for: with no client there is nothing for clients. */
 export const operationsOf = (scenario: Scenario, protocol: Protocol): readonly OperationSpec[] =>
-  protocol.operations.filter((operation) => isPlain(operation) && whoAsks(scenario, operation) !== undefined)
+  protocol.operations.filter((operation) => canSubmitFromForm(operation) && whoAsks(scenario, operation) !== undefined)
 
 export function addOp(scenario: Scenario, protocol: Protocol): Scenario {
   const [operation] = operationsOf(scenario, protocol)
@@ -84,7 +84,7 @@ const withLines = (scenario: Scenario, workload: readonly OpSpec[]): Scenario =>
 /** Whom this request can name: the first server is asked unless another one is. */
 export function namedBy({ serverArgument: names }: OperationSpec, line: OpSpec, scenario: Scenario): readonly NodeId[] {
   const servers = listed(scenario).nodes.map(({ id }) => id)
-  return names ? nameable(names, servers, line.node ?? line.to ?? servers[0]) : []
+  return names ? getServerArgumentOptions(names, servers, line.node ?? line.to ?? servers[0]) : []
 }
 
 /** With all that it takes: whom it names, and what. Who asks again and again counts by themselves. */
@@ -92,7 +92,7 @@ export function completed(scenario: Scenario, operation: OperationSpec, line: Op
   const { takes, serverArgument: names } = operation
   const whom = namedBy(operation, line, scenario)
   if (names?.in === 'value') {
-    const named = idsIn(line.value).filter((id) => whom.includes(id))
+    const named = parseNodeIds(line.value).filter((id) => whom.includes(id))
     return { ...line, value: line.value === undefined ? whom : named }
   }
   const isNamed = names === undefined || (line.key !== undefined && whom.includes(line.key))
@@ -103,6 +103,6 @@ export function completed(scenario: Scenario, operation: OperationSpec, line: Op
   return {
     ...line,
     ...(key !== undefined && { key }),
-    ...(needsValue && { value: newValue(operation, scenario.workload ?? []) }),
+    ...(needsValue && { value: nextUnusedValue(operation, scenario.workload ?? []) }),
   }
 }

@@ -1,8 +1,8 @@
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { OpSpec } from '../../../core/engine/scenario.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
-import { canAsk, namedText, idsIn } from '../../../view-model/scene/naming.ts'
-import { requestText, valueFrom, valueText } from '../../../view-model/scene/requests.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { canDirectClientTo, formatServerArgument, parseNodeIds } from '../../../view-model/scene/request-targets.ts'
+import { formatRequest, parseOpValue, formatOpValue } from '../../../view-model/scene/format-requests.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
@@ -43,7 +43,7 @@ export function Request({ plan, line, place }: RequestProps) {
   const asking = nodes.filter(({ client }) => client === isClients).slice(0, isFirsts ? 1 : undefined)
   const asked = nodes.filter(
     ({ id, client }) =>
-      !client && (id === line.to || canAsk(line.client ?? asking[0]?.id ?? '', id, plan, plan.config)),
+      !client && (id === line.to || canDirectClientTo(line.client ?? asking[0]?.id ?? '', id, plan, plan.config)),
   )
   const named = ({ id, name }: (typeof nodes)[number]) => ({ value: id, label: name })
   return (
@@ -81,9 +81,9 @@ export function Request({ plan, line, place }: RequestProps) {
         {operation?.takes.includes('value') && operation.serverArgument?.in !== 'value' && (
           <TextField
             label={strings.value()}
-            value={line.value === undefined ? '' : valueText(line.value)}
+            value={line.value === undefined ? '' : formatOpValue(line.value)}
             placeholder={strings.valueHint()}
-            onValue={(text) => set(text === '' ? omit(line, 'value') : { ...line, value: valueFrom(text) })}
+            onValue={(text) => set(text === '' ? omit(line, 'value') : { ...line, value: parseOpValue(text) })}
           />
         )}
         {isClients && asked.length > 0 && (
@@ -169,13 +169,13 @@ function sentence(line: OpSpec, plan: Plan): string {
 
 function requestAt(line: OpSpec, plan: Plan): string {
   const { label = line.op, serverArgument: names } = plan.protocol.operations.find(({ op }) => op === line.op) ?? {}
-  const who = nameOf(plan, line.client ?? line.node ?? '')
+  const who = getNodeName(plan, line.client ?? line.node ?? '')
   const what =
     names && names.in !== 'pair'
-      ? requestText(line, plan)
+      ? formatRequest(line, plan)
       : line.key === undefined
         ? translate(label)
-        : strings.what({ operation: translate(label), key: namedText(line.key, plan) })
+        : strings.what({ operation: translate(label), key: formatServerArgument(line.key, plan) })
   switch (timingOf(line)) {
     case 'once':
       return strings.lineOnce({ who, what, at: line.atMs ?? 0 })
@@ -196,7 +196,8 @@ interface NamedProps {
 
 /** The servers that it is about, by their names. */
 function Named({ names, whom, plan, line, set }: NamedProps) {
-  const choicesOf = (values: readonly string[]) => values.map((value) => ({ value, label: namedText(value, plan) }))
+  const choicesOf = (values: readonly string[]) =>
+    values.map((value) => ({ value, label: formatServerArgument(value, plan) }))
   const label = translate(names.label)
   if (names.in === 'value') {
     return (
@@ -204,7 +205,7 @@ function Named({ names, whom, plan, line, set }: NamedProps) {
         <CheckboxGroup
           label={label}
           choices={choicesOf(whom)}
-          chosen={idsIn(line.value)}
+          chosen={parseNodeIds(line.value)}
           onChosen={(value) => set({ ...line, value })}
         />
       </div>

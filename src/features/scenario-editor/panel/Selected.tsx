@@ -1,5 +1,5 @@
 import type { Plan } from '../../../core/engine/plan.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
@@ -60,7 +60,7 @@ export function Selected({ id, plan, acts }: SelectedProps) {
       </div>
       {canRemove(scenario, id) && (
         <Button className="-ms-3 text-14" onClick={() => acts.remove(id)}>
-          {strings.remove({ node: nameOf(plan, id) })}
+          {strings.remove({ node: getNodeName(plan, id) })}
         </Button>
       )}
     </Section>

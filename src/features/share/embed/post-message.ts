@@ -5,8 +5,8 @@ import { isStopped } from '../../../ui/state/long-task.ts'
 import { openPreset, openShared, type Workspace } from '../../../ui/state/workspace.ts'
 import { commandIn, VERSION, type Command, type News } from './api.ts'
 import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
-import { isTold, narrate } from '../../../view-model/scene/narrate.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { isCaptionWorthy, narrateEvent } from '../../../view-model/scene/narrate.ts'
 import type { Player, UntimedIntervention } from '../../../runtime/player/player.ts'
 import { getRunStatus, type DisplayVerdict } from '../../../view-model/narration/run-status.ts'
 
@@ -76,7 +76,7 @@ function introduce({ origin, player }: Workspace): News {
     atMs: microsToMs(at),
     endMs: microsToMs(plan.endsAt),
     status,
-    nodes: plan.nodes.map(({ id }) => ({ id, name: nameOf(plan, id) })),
+    nodes: plan.nodes.map(({ id }) => ({ id, name: getNodeName(plan, id) })),
   }
 }
 
@@ -119,13 +119,13 @@ function eventsBetween(player: Player, from: number, to: number): readonly News[
   const { plan, timeline } = player.run()
   return timeline.trace
     .slice(from, to)
-    .filter(isTold)
+    .filter(isCaptionWorthy)
     .slice(-MOST_EVENTS)
     .map((event) => ({
       type: 'event',
       kind: event.kind,
       atMs: microsToMs(event.at),
-      text: narrate(event, { plan, trace: timeline.trace }),
+      text: narrateEvent(event, { plan, trace: timeline.trace }),
     }))
 }
 

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { LoopInterval } from '../../../runtime/player/session.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
-import { timeText } from '../../../view-model/scene/display-names.ts'
-import { narrate } from '../../../view-model/scene/narrate.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { narrateEvent } from '../../../view-model/scene/narrate.ts'
 import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Select } from '../../../ui/components/Select.tsx'
@@ -39,8 +39,8 @@ export function Animation({ look }: { look: Look }) {
             {loop
               ? strings.theLoop({ stretch: loopText(player) })
               : strings.untilNow({
-                  from: timeText(stretch.from, plan),
-                  to: timeText(stretch.to, plan),
+                  from: formatTime(stretch.from, plan),
+                  to: formatTime(stretch.to, plan),
                 })}
           </span>
         </span>
@@ -70,8 +70,8 @@ export function Animation({ look }: { look: Look }) {
             ...events.map((event) => ({
               id: String(event.id),
               title: strings.at({
-                time: timeText(event.at, plan),
-                event: narrate(event, { plan, trace: timeline.trace }),
+                time: formatTime(event.at, plan),
+                event: narrateEvent(event, { plan, trace: timeline.trace }),
               }),
             })),
           ]}

@@ -14,7 +14,7 @@ import { shownOf } from '../../../ui/stage/draw/frame-diff.ts'
 import { hasPicture, loadPicture, pictureAt } from '../../../ui/stage/overlay/registry.ts'
 import { serialised } from './serialise.ts'
 import './pictures.css'
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { getCaption } from '../../../view-model/narration/caption.ts'
 import { fitted, textWidth } from '../../../ui/stage/draw/text-measure.ts'
 import { wrapped } from '../../../ui/stage/draw/wrap.ts'
@@ -77,7 +77,7 @@ export class OffscreenStage {
     await loadPicture(plan.protocol)
     this.drawing.draw({
       ...shownOf(run, moment, at),
-      endangered: isVeiled ? new Map() : endangeredAt(run, moment),
+      risks: isVeiled ? new Map() : endangeredAt(run, moment),
       picture: hasPicture(plan.protocol) ? pictureAt(run, moment, at) : undefined,
       isPlaying: !isResting,
     })
@@ -120,7 +120,7 @@ function legendOf(run: Run, moment: Moment, { width, y, palette }: Placed): stri
   const { plan } = run
   const { tone, text } = getCaption(run, moment)
   const room = width - 2 * MARGIN_PX
-  const time = timeText(moment.at, plan)
+  const time = formatTime(moment.at, plan)
   const title = fitted(translate(plan.scenario.title), TITLE_PX, room - textWidth(time, TITLE_PX) - MARGIN_PX)
   const lines = wrapped(text, (line) => textWidth(line, CAPTION_PX) <= room, CAPTION_LINES)
 

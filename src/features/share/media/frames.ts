@@ -1,6 +1,6 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { LoopInterval } from '../../../runtime/player/session.ts'
-import type { Timed } from '../../../view-model/scene/display-names.ts'
+import type { TimeFormatContext } from '../../../view-model/scene/display-names.ts'
 
 /** What is watched at the run's pace: virtual milliseconds a second. */
 const watchingMs = ({ from, to }: LoopInterval, pace: number): number => (to - from) / pace
@@ -28,7 +28,7 @@ export const isTooLong = (stretch: LoopInterval, pace: number, mostMs: number): 
 export function fileName(
   scenario: string,
   times: readonly Micros[],
-  { pace, protocol }: Timed,
+  { pace, protocol }: TimeFormatContext,
   ending: string,
 ): string {
   const seconds = times.map((at) =>

@@ -3,7 +3,7 @@ import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import { savePicture, type PictureKind } from '../../../ui/browser/download.ts'
 import { OffscreenStage } from './OffscreenStage.ts'
 import { fileName, type Look, sizes } from './frames.ts'
-import { chronicleOf } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { getDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { frontierOf } from '../../../ui/timeline/frontier.ts'
 import { svgOf } from '../../../ui/timeline/spacetime/save.ts'
 import { legibleZoom, usual } from '../../../ui/timeline/spacetime/sizes.ts'
@@ -29,7 +29,7 @@ const WIDEST_PX = 8000
 export async function saveSpaceTime(player: Player, kind: PictureKind, { size, theme }: Look): Promise<void> {
   const { timeline, plan } = player.run()
   const frontier = frontierOf(player)
-  const chronicle = chronicleOf(timeline, frontier)
+  const chronicle = getDiagramModel(timeline, frontier)
   // It learns as much at once as a frame has room for.
   while (!chronicle.advance(frontier));
 
@@ -41,7 +41,15 @@ export async function saveSpaceTime(player: Player, kind: PictureKind, { size, t
   const seen = sizes[size].width - names
   const width = Math.min(WIDEST_PX, Math.max(seen, (seen * legibleZoom(plan, seen) * frontier.at) / plan.endsAt))
   const scale = width / Math.max(1, frontier.at)
-  const sheet = { scale, left: 0, right: width, again: 0, lanes, pitch, first: Math.round(pitch * 0.64) }
+  const sheet = {
+    scale,
+    left: 0,
+    right: width,
+    repeatLabelX: 0,
+    lanes,
+    laneSpacing: pitch,
+    firstLaneY: Math.round(pitch * 0.64),
+  }
   const svg = await svgOf(player, { chronicle, sheet, cone: undefined, sizes: usual, theme })
   await savePicture(fileName(`${plan.scenario.id}-space-time`, [frontier.at], plan, kind), svg, kind)
 }

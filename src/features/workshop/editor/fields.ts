@@ -1,4 +1,4 @@
-import { listOf } from '../../../view-model/scene/display-names.ts'
+import { formatList } from '../../../view-model/scene/display-names.ts'
 import { strings } from '../strings.ts'
 import { callsOf, definitionsOf, partsOf, type Doubt, type Syntax, type Written } from './syntax-tree.ts'
 
@@ -24,7 +24,7 @@ export function missingFields(program: Written): readonly Doubt[] {
     const text = (field: string) =>
       sent.length === 0
         ? strings.emptyMessage({ name, field })
-        : strings.notInMessage({ name, field, sent: listOf(sent) })
+        : strings.notInMessage({ name, field, sent: formatList(sent) })
     return lacking(handler, [...sent, 'type']).map((node) => ({ node, text: text(textOf(node)) }))
   })
   return [...ofRequests, ...ofMessages]

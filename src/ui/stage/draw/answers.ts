@@ -1,12 +1,12 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { answersOf, type LastResponse } from '../../../view-model/scene/answers.ts'
-import { commas } from '../../../view-model/scene/display-names.ts'
-import { roomForAnswer, type Card as Sized } from '../../../view-model/scene/layout/response-slots.ts'
+import { getLastResponses, type LastResponse } from '../../../view-model/scene/last-responses.ts'
+import { joinWithCommas } from '../../../view-model/scene/display-names.ts'
+import { findResponseSlot, type ResponseCardSize as Sized } from '../../../view-model/scene/layout/response-slots.ts'
 import type { Rect } from '../../../view-model/scene/layout/geometry.ts'
 import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import { LINE } from '../../../view-model/scene/layout/label-slots.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { LINE_HEIGHT } from '../../../view-model/scene/layout/label-slots.ts'
 import type { SceneNode } from '../../../view-model/scene/scene.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import type { StageRenderer } from './stage-renderer.ts'
@@ -33,10 +33,12 @@ export function keepAnswers(drawing: StageRenderer): void {
 }
 
 /** Of a write, a receipt says more. While somebody is hidden, an answer would tell what has become of them. */
-function answersIn({ world, trace, plan, hidden }: Shown, { sizes }: Layout, ink: readonly Occupancy[]) {
+function answersIn({ world, trace, plan, hidden }: Shown, { sizes }: StageLayout, ink: readonly Occupancy[]) {
   if (sizes.crowded || (hidden?.size ?? 0) > 0) return []
-  const hasReceipt = (client: NodeId) => ink.some(({ is, of }) => is === 'receipt' && of === client)
-  return answersOf(world, trace, plan).filter(({ client, isQuestion }) => isQuestion || !hasReceipt(client))
+  const hasReceipt = (client: NodeId) => ink.some(({ kind: is, nodeId: of }) => is === 'receipt' && of === client)
+  return getLastResponses(world, trace, plan).filter(
+    ({ client, isReadOnly: isQuestion }) => isQuestion || !hasReceipt(client),
+  )
 }
 
 /** One way to write an answer, and how wide and high its card is then. */
@@ -55,25 +57,25 @@ interface Placed {
 function place(
   answers: readonly LastResponse[],
   nodes: readonly SceneNode[],
-  layout: Layout,
+  layout: StageLayout,
   ink: readonly Occupancy[],
   links: readonly LinkDrawing[],
 ): ReadonlyMap<NodeId, Placed> {
-  const standing = nodes.map(({ look: { id, client }, x, y }) => ({ id, client, x, y }))
+  const standing = nodes.map(({ model: { id, client }, x, y }) => ({ id, client, x, y }))
   const servers = standing.filter(({ client }) => !client)
   const between = links.flatMap(({ look, a, b }) => (look.client ? [] : [[a, b] as const]))
   const taken = [...ink]
   const placed = new Map<NodeId, Placed>()
   for (const answer of answers) {
     const shapes = shapesOf(answer, layout.sizes)
-    const owner = nodes.find(({ look }) => look.id === answer.client)
+    const owner = nodes.find(({ model: look }) => look.id === answer.client)
     if (!owner) continue
     // To every server, not only to the one that it speaks to just now: else it would hop about.
     const lines = [...between, ...servers.map((server) => [owner, server] as const)]
-    const found = roomForAnswer(answer.client, shapes, standing, { ink: taken, lines }, layout)
+    const found = findResponseSlot(answer.client, shapes, standing, { occupied: taken, links: lines }, layout)
     if (!found) continue
-    placed.set(answer.client, { answer, shape: found.card, room: found.room, owner })
-    taken.push(found.room)
+    placed.set(answer.client, { answer, shape: found.card, room: found.slot, owner })
+    taken.push(found.slot)
   }
   return placed
 }
@@ -88,7 +90,7 @@ const LINE_COST = 0.3
 const LONGEST = 70
 
 /** From the most telling to the smallest; none is cut short. */
-function shapesOf({ what, said, isGiven }: LastResponse, { small }: Sizes): readonly Shape[] {
+function shapesOf({ text: what, detail: said, isOk: isGiven }: LastResponse, { small }: StageSizes): readonly Shape[] {
   // Some systems give each letter whole pixels.
   const wide = (line: string): number => line.length * Math.ceil(textWidth('0', small, 'mono'))
   // A key stays with its value.
@@ -109,7 +111,7 @@ function shapesOf({ what, said, isGiven }: LastResponse, { small }: Sizes): read
       (lines.length === 0 ? 1.5 : 0) +
       (lines.some((line) => /^[=→]|[=→]$/.test(line)) ? 1 : 0),
     x: Math.max(textWidth(below, small), ...lines.map(wide)) + 2 * PADDING.x * small,
-    y: ((lines.length + (below === '' ? 0 : 1)) * LINE + 2 * PADDING.y) * small,
+    y: ((lines.length + (below === '' ? 0 : 1)) * LINE_HEIGHT + 2 * PADDING.y) * small,
   })
   const briefs = isGiven ? ways.map((lines) => shape(lines, '')) : [shape([], said)]
   return [...ways.map((lines) => shape(lines, said)), ...briefs]
@@ -130,18 +132,18 @@ class Card {
     this.said = this.group.later('text', 'reply-by')
   }
 
-  draw(placed: Placed | undefined, sizes: Sizes): void {
+  draw(placed: Placed | undefined, sizes: StageSizes): void {
     this.group.show(placed !== undefined)
     if (!placed) return
     const { answer, shape, room, owner } = placed
     const { small } = sizes
-    const words = commas([answer.what, answer.said].filter((each) => each !== ''))
-    this.group.moveTo(room.left, room.top).set('data-given', String(answer.isGiven))
-    this.group.set('aria-label', strings.lastAnswer({ client: owner.look.name, answer: words }))
+    const words = joinWithCommas([answer.text, answer.detail].filter((each) => each !== ''))
+    this.group.moveTo(room.left, room.top).set('data-given', String(answer.isOk))
+    this.group.set('aria-label', strings.lastAnswer({ client: owner.model.name, answer: words }))
     this.tether.set('d', tetherOf(owner, room, sizes))
     this.paper.setAll({ width: rounded(shape.x), height: rounded(shape.y) })
     const put = (text: SvgNode<'text'>, line: number, written = ''): void => {
-      const y = small * (PADDING.y + LINE * (line + 0.5) + 0.35)
+      const y = small * (PADDING.y + LINE_HEIGHT * (line + 0.5) + 0.35)
       text.show(written !== '').setAll({ x: rounded(small * PADDING.x), y: rounded(y), 'font-size': small })
       text.setText(written)
     }

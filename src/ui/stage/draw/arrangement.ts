@@ -2,16 +2,20 @@ import { interpolateNumber } from 'd3-interpolate'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { World } from '../../../core/engine/world.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
-import { partingOf } from '../../../view-model/scene/links.ts'
-import { isRing } from '../../../view-model/scene/layout/ring-threshold.ts'
-import { filled, typeFor } from '../../../view-model/scene/layout/fit-to-stage.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { getEffectivePartition } from '../../../view-model/scene/link-model.ts'
+import { usesRingLayout } from '../../../view-model/scene/layout/ring-threshold.ts'
+import { fitNodesToStage, scaleFontForNodeCount } from '../../../view-model/scene/layout/fit-to-stage.ts'
 import type { Rect } from '../../../view-model/scene/layout/geometry.ts'
-import { layoutOf, parted, type Layout } from '../../../view-model/scene/layout/layout.ts'
-import type { Placeable } from '../../../view-model/scene/layout/regions.ts'
-import type { Box } from '../../../view-model/scene/layout/sizes.ts'
-import { halves } from '../../../view-model/scene/overlay.ts'
-import type { Places } from '../../../view-model/scene/link-geometry.ts'
+import {
+  layOutSmallCluster,
+  applyPartitionToLayout,
+  type StageLayout,
+} from '../../../view-model/scene/layout/stage-layout.ts'
+import type { LayoutNode } from '../../../view-model/scene/layout/stage-columns.ts'
+import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { splitStageForOverlay } from '../../../view-model/scene/overlay-layout.ts'
+import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
 import { expectPart } from '../../browser/prerender-handoff.ts'
 import { isNamedInside } from './bodies.ts'
 import type { PartitionLayer } from './partition.ts'
@@ -22,25 +26,25 @@ const MOVE_MS = 250
 
 /** Who stands where. Only who comes or goes moves anybody; a partition is drawn between them. */
 export class Arrangement {
-  layout: Layout | undefined
+  layout: StageLayout | undefined
   /** Where nodes are now: on their way while they move. */
-  places: Places = new Map()
+  places: NodePositions = new Map()
   /** Where lies what lies on no node. */
   picture: Rect | undefined
   private readonly fault: PartitionLayer
   private readonly onMove: () => void
   private readonly glide: Motion
-  private given: Box | undefined
+  private given: StageBox | undefined
   /** What of it is left to nodes. */
-  private box: Box | undefined
-  private whole: Layout | undefined
-  private placeables: readonly Placeable[] = []
+  private box: StageBox | undefined
+  private whole: StageLayout | undefined
+  private placeables: readonly LayoutNode[] = []
   private sides = ''
   private ids = ''
   private isGliding = false
   private readonly onLoad: () => void
   /** The layout of very many nodes, which few scenarios need. */
-  private ring: typeof layoutOf | undefined
+  private ring: typeof layOutSmallCluster | undefined
 
   /** `onMove` is called whenever `places` has changed by itself, `onLoad` when what was asked for can be laid out. */
   constructor(fault: PartitionLayer, glide: Motion, onMove: () => void, onLoad: () => void) {
@@ -56,7 +60,7 @@ export class Arrangement {
   }
 
   /** In another box everything takes its new place at once; where the sentence below takes or leaves room, nodes glide. */
-  resize(box: Box): void {
+  resize(box: StageBox): void {
     const { given } = this
     this.isGliding = given?.width === box.width && given.scale === box.scale && given.height !== box.height
     this.given = box
@@ -65,7 +69,7 @@ export class Arrangement {
 
   private divide(hasPicture: boolean): void {
     if (!this.given) return
-    const { nodes, picture } = halves(this.given)
+    const { nodes, overlay: picture } = splitStageForOverlay(this.given)
     this.box = hasPicture ? nodes : this.given
     this.picture = hasPicture ? picture : undefined
     this.whole = undefined
@@ -75,12 +79,12 @@ export class Arrangement {
   update(world: World, plan: Plan, hasPicture: boolean, isLive: boolean): void {
     if (hasPicture !== (this.picture !== undefined)) this.divide(hasPicture)
     const isNew = this.place(world, plan)
-    const parting = partingOf(world, plan)
+    const parting = getEffectivePartition(world, plan)
     const sides = JSON.stringify(parting)
     if (!this.whole || (!isNew && sides === this.sides)) return
     const isFirst = this.layout === undefined || this.layout.box !== this.whole.box
     this.sides = sides
-    this.layout = parted(this.whole, this.placeables, parting.sides, parting.along)
+    this.layout = applyPartitionToLayout(this.whole, this.placeables, parting.sides, parting.along)
     this.fault.lay(this.layout, isFirst || !isLive)
   }
 
@@ -96,19 +100,19 @@ export class Arrangement {
       ...planned.get(id),
       id,
       client,
-      name: nameOf(plan, id),
+      name: getNodeName(plan, id),
     }))
     const isExact = plan.scenario.stage?.exact
     const next = legible(
-      typeFor(this.box, nodes.length),
-      (box) => lay(filled(placeables, box, isExact), apartIn(plan), box),
+      scaleFontForNodeCount(this.box, nodes.length),
+      (box) => lay(fitNodesToStage(placeables, box, isExact), apartIn(plan), box),
       placeables,
     )
-    this.placeables = filled(placeables, next.box, isExact)
-    if (this.whole || this.isGliding) this.moveTo(next.places)
+    this.placeables = fitNodesToStage(placeables, next.box, isExact)
+    if (this.whole || this.isGliding) this.moveTo(next.positions)
     else {
       this.glide.stop()
-      this.places = next.places
+      this.places = next.positions
     }
     this.isGliding = false
     this.whole = next
@@ -117,12 +121,12 @@ export class Arrangement {
   }
 
   /** Undefined until it is loaded. */
-  private layerOf(nodes: number): typeof layoutOf | undefined {
-    if (!isRing(nodes)) return layoutOf
+  private layerOf(nodes: number): typeof layOutSmallCluster | undefined {
+    if (!usesRingLayout(nodes)) return layOutSmallCluster
     if (this.ring) return this.ring
     const load = async () => {
       const isThere = expectPart()
-      const { ringLayoutOf } = await import('../../../view-model/scene/layout/ring-layout.ts')
+      const { layOutLargeCluster: ringLayoutOf } = await import('../../../view-model/scene/layout/ring-layout.ts')
       this.ring = ringLayoutOf
       this.onLoad()
       isThere()
@@ -131,7 +135,7 @@ export class Arrangement {
     return undefined
   }
 
-  private moveTo(next: Places): void {
+  private moveTo(next: NodePositions): void {
     const from = this.places
     this.glide.run(MOVE_MS, (ageMs) => {
       const share = partOf(ageMs, 0, MOVE_MS)
@@ -145,7 +149,7 @@ export class Arrangement {
 const apartIn = ({ authored: told }: Plan): readonly (readonly NodeId[])[] =>
   told.script.find((line) => line.do === 'partition')?.sides ?? []
 
-const partWay = (from: Places, to: Places, share: number): Places =>
+const partWay = (from: NodePositions, to: NodePositions, share: number): NodePositions =>
   new Map(
     [...to].map(([id, place]) => {
       const { x, y } = from.get(id) ?? place
@@ -159,17 +163,17 @@ const LEAST_SHARE = 0.5
 
 /** In the largest type in which every server still has its name, on its disc or beside it. */
 function legible(
-  box: Box,
-  lay: (box: Box) => Layout,
-  nodes: readonly (Placeable & { readonly name: string })[],
-): Layout {
-  const { leastScale = box.scale } = box
+  box: StageBox,
+  lay: (box: StageBox) => StageLayout,
+  nodes: readonly (LayoutNode & { readonly name: string })[],
+): StageLayout {
+  const { minScale: leastScale = box.scale } = box
   const layout = lay(box)
   const isNamed = nodes.every(
     ({ id, client, name }) =>
-      client || isNamedInside(name, layout.sizes) || (layout.rooms.get(id)?.text.lines ?? 0) > 0,
+      client || isNamedInside(name, layout.sizes) || (layout.slots.get(id)?.text.lines ?? 0) > 0,
   )
   if (isNamed || box.scale <= leastScale) return layout
-  if (box.leastShare === undefined) return legible({ ...box, leastShare: LEAST_SHARE }, lay, nodes)
+  if (box.minRadiusFraction === undefined) return legible({ ...box, minRadiusFraction: LEAST_SHARE }, lay, nodes)
   return legible({ ...box, scale: Math.max(box.scale * SMALLER, leastScale) }, lay, nodes)
 }

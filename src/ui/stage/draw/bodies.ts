@@ -1,8 +1,8 @@
-import { CROWN } from '../../../view-model/scene/layout/node-extents.ts'
+import { CROWN_HEIGHT } from '../../../view-model/scene/layout/node-extents.ts'
 import { clamp, rectAround, type Rect } from '../../../view-model/scene/layout/geometry.ts'
-import { discAt, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import { clientNameSize, hasNameInside, type Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import type { NodeModel } from '../../../view-model/scene/nodes.ts'
+import { discOccupancy, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import { getClientNameFontSize, hasNameInside, type StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { NodeModel } from '../../../view-model/scene/node-model.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { CrashEffect } from './crash-effect.ts'
 import { Crowning, votesOf } from './election-effect.ts'
@@ -13,7 +13,7 @@ import type { Motion } from './motion.ts'
 /** What a node itself looks like, around (0, 0). */
 export interface Body {
   /** `isLive`: it happens now, and is not just where the playhead was put. `room`: how far the stage reaches to the left and to the right. Returns what it covers. */
-  draw(look: NodeModel, sizes: Sizes, isLive: boolean, room: Span): readonly Occupancy[]
+  draw(look: NodeModel, sizes: StageSizes, isLive: boolean, room: Span): readonly Occupancy[]
 }
 
 type Span = Pick<Rect, 'left' | 'right'>
@@ -40,13 +40,13 @@ export class ClientBody implements Body {
     this.badge = new Badge(group)
   }
 
-  draw({ id, name, badge, up }: NodeModel, sizes: Sizes, _isLive: boolean, room: Span): readonly Occupancy[] {
+  draw({ id, name, badge, up }: NodeModel, sizes: StageSizes, _isLive: boolean, room: Span): readonly Occupancy[] {
     const { client, unit } = sizes
     const side = (half: number) => ({ x: -half, y: -half, width: half * 2, height: half * 2, rx: 10 * unit })
     this.outer.setAll(side(client))
     this.focus.setAll(side(client + 12 * unit))
     this.person.set('transform', `scale(${client / 31})`)
-    const px = clientNameSize(sizes)
+    const px = getClientNameFontSize(sizes)
     this.name.show(!sizes.crowded).setAll({ y: client + 7 * unit + px, 'font-size': px })
     // A first name is never cut, however small its owner.
     const called = fitted(name, px, Math.max(2 * (client + 14 * unit), 3.2 * px))
@@ -60,7 +60,7 @@ export class ClientBody implements Body {
     const towards = client * 0.7 + 2 * half < room.right ? 1 : -1
     const [x, y] = isBrief ? [client, -client] : [towards * (client * 0.7 + half), -client * 0.6]
     return [
-      { ...rectAround(MIDDLE, client + 1, client + 1), is: 'client', of: id },
+      { ...rectAround(MIDDLE, client + 1, client + 1), kind: 'client', nodeId: id },
       rectAround({ x: 0, y: client + 7 * unit + px * 0.65 }, textWidth(called, px) / 2 + 2, px * 0.6),
       ...this.badge.draw(badge, x, y, sizes, room),
     ]
@@ -99,7 +99,7 @@ export class ServerBody implements Body {
     this.badge = new Badge(group)
   }
 
-  draw(look: NodeModel, sizes: Sizes, isLive: boolean, room: Span): readonly Occupancy[] {
+  draw(look: NodeModel, sizes: StageSizes, isLive: boolean, room: Span): readonly Occupancy[] {
     const { radius, unit } = sizes
     const isDown = look.up === 'down'
     this.outer.set('r', radius)
@@ -121,13 +121,15 @@ export class ServerBody implements Body {
     this.write(look, sizes)
     const isCrowned = look.kind === 'leader' || votesOf(look, sizes)
     return [
-      { ...discAt(MIDDLE, radius + 1), of: look.id },
-      ...(isCrowned ? [{ left: -22 * unit, right: 22 * unit, top: -radius - CROWN * unit, bottom: -radius }] : []),
+      { ...discOccupancy(MIDDLE, radius + 1), nodeId: look.id },
+      ...(isCrowned
+        ? [{ left: -22 * unit, right: 22 * unit, top: -radius - CROWN_HEIGHT * unit, bottom: -radius }]
+        : []),
       ...this.badge.draw(badge, x, y, sizes, room),
     ]
   }
 
-  private write(look: NodeModel, sizes: Sizes): void {
+  private write(look: NodeModel, sizes: StageSizes): void {
     const { name, label, term } = look
     const { radius } = sizes
     const inside = labelSize(label, sizes)
@@ -147,23 +149,23 @@ export class ServerBody implements Body {
 }
 
 /** A longer name is written beside the disc. */
-export const isNamedInside = (name: string, { radius, small, crowded }: Sizes): boolean =>
+export const isNamedInside = (name: string, { radius, small, crowded }: StageSizes): boolean =>
   crowded || textWidth(name, small) <= radius * 1.8
 
 /** As large as fits on the disc. */
-function nameSize(name: string, { name: size, radius, small }: Sizes): number {
+function nameSize(name: string, { name: size, radius, small }: StageSizes): number {
   return Math.max(Math.min(size, (size * radius * 1.7) / textWidth(name, size)), small)
 }
 
 /** How far the name on a disc reaches to the side, where a badge in the corner comes down as far as to it. */
-function nameHalf({ name }: NodeModel, sizes: Sizes): number {
+function nameHalf({ name }: NodeModel, sizes: StageSizes): number {
   const px = nameSize(name, sizes)
   const isLevel = sizes.radius * 0.74 - badgeHeight(sizes) / 2 < px * 0.35 + sizes.label * 0.55
   return isLevel && !sizes.crowded ? Math.min(textWidth(name, px) / 2, sizes.radius * 0.9) : 0
 }
 
 /** The type in which the label fits on the disc; 0: it does not, and is written beside it. */
-export function labelSize(label: string, { label: size, radius }: Sizes): number {
+export function labelSize(label: string, { label: size, radius }: StageSizes): number {
   // Below the middle a small disc is narrower than it looks.
   const chord = 2 * Math.sqrt(Math.max(radius ** 2 - (radius * 0.06 + size) ** 2, 0))
   const room = Math.min(radius * 1.74, chord * 0.92)
@@ -172,7 +174,7 @@ export function labelSize(label: string, { label: size, radius }: Sizes): number
 }
 
 /** Whether the disc is still wide enough for the term below the label; else it is written beside it. */
-export function isTermInside({ name, label, term }: NodeModel, sizes: Sizes): boolean {
+export function isTermInside({ name, label, term }: NodeModel, sizes: StageSizes): boolean {
   const size = labelSize(label, sizes)
   if (term === '' || size === 0) return false
   const baseline = nameSize(name, sizes) * 0.35 + size * 1.3
@@ -180,15 +182,15 @@ export function isTermInside({ name, label, term }: NodeModel, sizes: Sizes): bo
   return textWidth(term, size) <= chord
 }
 
-const badgeHeight = ({ label }: Sizes): number => label * 1.55
+const badgeHeight = ({ label }: StageSizes): number => label * 1.55
 
 /** Where the middle of a badge is on the upper rim, or higher where the name reaches up to there. */
-function aboveName({ name }: NodeModel, sizes: Sizes): number {
+function aboveName({ name }: NodeModel, sizes: StageSizes): number {
   const nameTop = -nameSize(name, sizes) * 0.5
   return Math.min(-sizes.radius, nameTop - badgeHeight(sizes) / 2 - 2)
 }
 
-const badgeWidth = (words: string, { label, unit }: Sizes): number => textWidth(words, label) + 14 * unit
+const badgeWidth = (words: string, { label, unit }: StageSizes): number => textWidth(words, label) + 14 * unit
 
 /** `2/3`: the votes of a candidate. */
 class Badge {
@@ -200,7 +202,7 @@ class Badge {
     this.text = parent.later('text', 'badge')
   }
 
-  draw(words: string, wanted: number, y: number, sizes: Sizes, room: Span): readonly Occupancy[] {
+  draw(words: string, wanted: number, y: number, sizes: StageSizes, room: Span): readonly Occupancy[] {
     const { label } = sizes
     const height = badgeHeight(sizes)
     this.box.show(words !== '')

@@ -1,10 +1,15 @@
-import { placeCallout, type Size, type Subject, type InTheWay } from '../../../view-model/scene/layout/callout.ts'
-import { edgesOf, bodyOf } from '../../../view-model/scene/layout/node-extents.ts'
-import { between } from '../../../view-model/scene/layout/geometry.ts'
+import {
+  placeCallout,
+  type CalloutSize,
+  type CalloutTarget,
+  type CalloutObstacle,
+} from '../../../view-model/scene/layout/place-callout.ts'
+import { getStageBounds, getNodeRect } from '../../../view-model/scene/layout/node-extents.ts'
+import { lerpPoint } from '../../../view-model/scene/layout/geometry.ts'
 import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import { rectsOf } from '../../../view-model/scene/layout/slots.ts'
-import type { Box } from '../../../view-model/scene/layout/sizes.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import { getSlotRects } from '../../../view-model/scene/layout/node-slots.ts'
+import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { SceneNode } from '../../../view-model/scene/scene.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { useUi, type Callout } from '../../state/ui-store.ts'
@@ -51,7 +56,7 @@ const WIDTHS = [17, 25, 12, 40]
 const TICK = 'M-4.5,0.3 L-1.3,3.5 L4.8,-3.3'
 const CROSS = 'M-4,-4 L4,4 M-4,4 L4,-4'
 
-interface Shape extends Size {
+interface Shape extends CalloutSize {
   readonly lines: readonly { readonly text: string; readonly sign: 'tick' | 'cross' | undefined }[]
 }
 
@@ -63,7 +68,7 @@ class Bubble {
   private readonly rows: { readonly sign: SvgNode<'path'>; readonly text: SvgNode<'text'> }[] = []
   private callout: Callout | null = null
   private covered: readonly Occupancy[] = []
-  private layout: Layout | undefined
+  private layout: StageLayout | undefined
 
   constructor(layer: SvgNode) {
     // The band under the stage says the same, to everybody.
@@ -82,14 +87,14 @@ class Bubble {
   }
 
   /** Another layout gives it another place; whatever else is drawn, it stays where it is. Returns what it covers. */
-  draw(nodes: readonly SceneNode[], layout: Layout, ink: readonly Occupancy[]): readonly Occupancy[] {
+  draw(nodes: readonly SceneNode[], layout: StageLayout, ink: readonly Occupancy[]): readonly Occupancy[] {
     if (layout !== this.layout) this.covered = this.place(nodes, layout, ink)
     // While nodes glide, what is in its way is not yet where it will be.
-    this.layout = nodes.every(({ look, y }) => layout.places.get(look.id)?.y === y) ? layout : undefined
+    this.layout = nodes.every(({ model: look, y }) => layout.positions.get(look.id)?.y === y) ? layout : undefined
     return this.covered
   }
 
-  private place(nodes: readonly SceneNode[], layout: Layout, ink: readonly Occupancy[]): readonly Occupancy[] {
+  private place(nodes: readonly SceneNode[], layout: StageLayout, ink: readonly Occupancy[]): readonly Occupancy[] {
     const { callout } = this
     const subject = callout && subjectOf(callout.at, nodes, layout)
     this.group.show(false)
@@ -97,9 +102,9 @@ class Bubble {
     const { box } = layout
     const px = typeFor(box) * box.scale
     const shapes = shapesOf(callout, px, box.width)
-    const ground = { edges: edgesOf(box), inTheWay: inTheWay(nodes, layout, ink), line: px * LEADING }
+    const ground = { bounds: getStageBounds(box), obstacles: inTheWay(nodes, layout, ink), lineHeight: px * LEADING }
     const placed = placeCallout(subject, shapes, ground)
-    const shape = placed && shapes[placed.size]
+    const shape = placed && shapes[placed.sizeIndex]
     if (!shape) return []
     const { rect, from, to } = placed
     this.group.show(true)
@@ -130,7 +135,7 @@ class Bubble {
   }
 }
 
-const typeFor = ({ width, height, scale }: Box): number =>
+const typeFor = ({ width, height, scale }: StageBox): number =>
   height < LOW_PX * scale ? LOW_TYPE_PX : width < NARROW_PX * scale ? NARROW_TYPE_PX : TYPE_PX
 
 const padding = (px: number): number => px * 0.5
@@ -138,14 +143,14 @@ const padding = (px: number): number => px * 0.5
 const inset = (px: number): number => px * 2.05
 
 /** A disc, or the middle of a link. Undefined: it is not on this stage. */
-function subjectOf([a, b]: Callout['at'], nodes: readonly SceneNode[], layout: Layout): Subject | undefined {
-  const node = nodes.find(({ look }) => look.id === a)?.look
-  const place = node && layout.places.get(node.id)
+function subjectOf([a, b]: Callout['at'], nodes: readonly SceneNode[], layout: StageLayout): CalloutTarget | undefined {
+  const node = nodes.find(({ model: look }) => look.id === a)?.model
+  const place = node && layout.positions.get(node.id)
   if (!place) return undefined
   const { radius, client, unit } = layout.sizes
-  if (b === undefined) return { ...place, reach: (node.client ? client : radius) + 13 * unit }
-  const other = layout.places.get(b)
-  return other && { ...between(place, other, 0.5), reach: 4 * unit }
+  if (b === undefined) return { ...place, radius: (node.client ? client : radius) + 13 * unit }
+  const other = layout.positions.get(b)
+  return other && { ...lerpPoint(place, other, 0.5), radius: 4 * unit }
 }
 
 function shapesOf({ lines }: Callout, px: number, stageWidth: number): readonly Shape[] {
@@ -173,12 +178,12 @@ const KEPT = 4
 /** What would be missed: all that is there, and less so the rooms in which more may be written while it stays. */
 const inTheWay = (
   nodes: readonly SceneNode[],
-  { sizes, rooms }: Layout,
+  { sizes, slots: rooms }: StageLayout,
   ink: readonly Occupancy[],
-): readonly InTheWay[] => [
+): readonly CalloutObstacle[] => [
   ...ink.map((rect) => ({ rect, weight: WRITTEN })),
-  ...nodes.flatMap(({ look, x, y }) => [
-    { rect: bodyOf({ x, y, client: look.client }, sizes), weight: sizes.crowded ? WRITTEN : KEPT },
-    ...rectsOf(rooms.get(look.id), sizes).map((rect) => ({ rect, weight: KEPT })),
+  ...nodes.flatMap(({ model: look, x, y }) => [
+    { rect: getNodeRect({ x, y, client: look.client }, sizes), weight: sizes.crowded ? WRITTEN : KEPT },
+    ...getSlotRects(rooms.get(look.id), sizes).map((rect) => ({ rect, weight: KEPT })),
   ]),
 ]

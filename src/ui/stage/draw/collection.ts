@@ -1,14 +1,14 @@
 import { clamp, rectAround, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import { rectOfRow, type CellRoom } from '../../../view-model/scene/layout/slots.ts'
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import type { Bundle, Pile } from '../../../view-model/scene/node-storage.ts'
+import { getCellSlotRect, type CellSlot } from '../../../view-model/scene/layout/node-slots.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { ItemGroup, CollectionModel } from '../../../view-model/scene/node-storage.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { textWidth } from './text-measure.ts'
 import { ThingBox, widthOf, widthWithin } from './item.ts'
 
 interface Sized {
-  readonly bundle: Bundle
+  readonly bundle: ItemGroup
   readonly width: number
 }
 
@@ -19,7 +19,7 @@ interface Written extends Point {
 }
 
 /** One place, measured: where each of its things stands. */
-export interface LaidPile extends Pick<Pile, 'key' | 'as'> {
+export interface LaidPile extends Pick<CollectionModel, 'key' | 'as'> {
   readonly things: readonly (Sized & Point)[]
   /** What stands for those that find no room. */
   readonly more?: Written
@@ -29,16 +29,24 @@ export interface LaidPile extends Pick<Pile, 'key' | 'as'> {
 }
 
 /** `room`: `y` is the middle of the first line. */
-export const laid = (pile: Omit<Pile, 'isTable'>, room: CellRoom, lines: number, sizes: Sizes): LaidPile =>
-  pile.as === 'queue' ? queue(pile, room, lines, sizes) : row(pile, room, sizes)
+export const laid = (
+  pile: Omit<CollectionModel, 'isTable'>,
+  room: CellSlot,
+  lines: number,
+  sizes: StageSizes,
+): LaidPile => (pile.as === 'queue' ? queue(pile, room, lines, sizes) : row(pile, room, sizes))
 
 /** The newest that find room, in their order; a box says beside them what it is. */
-function row({ key, as, name, bundles }: Omit<Pile, 'isTable'>, room: CellRoom, sizes: Sizes): LaidPile {
+function row(
+  { key, as, name, groups: bundles }: Omit<CollectionModel, 'isTable'>,
+  room: CellSlot,
+  sizes: StageSizes,
+): LaidPile {
   const { y, stretch } = room
   const most = stretch ? stretch.right - stretch.left : room.width
   const whole = choose(bundles, most, sizes)
   const brief = choose(
-    bundles.map((bundle) => ({ ...bundle, text: bundle.brief ?? bundle.text })),
+    bundles.map((bundle) => ({ ...bundle, text: bundle.shortText ?? bundle.text })),
     most,
     sizes,
   )
@@ -47,7 +55,7 @@ function row({ key, as, name, bundles }: Omit<Pile, 'isTable'>, room: CellRoom, 
   const named = words === '' ? 0 : textWidth(words, sizes.small)
   const gap = words === '' ? 0 : sizes.cell * 0.7
   const all = width + gap + named
-  const centred = rectOfRow({ ...room, width: all }, sizes).left
+  const centred = getCellSlotRect({ ...room, width: all }, sizes).left
   const left = stretch ? clamp(centred, stretch.left, stretch.right - all) : centred
   const isCut = bundles.length > shown.length
   let x = left + (isCut ? dotsWidth(sizes) : 0)
@@ -67,11 +75,16 @@ function row({ key, as, name, bundles }: Omit<Pile, 'isTable'>, room: CellRoom, 
 }
 
 /** Who is next stands at the node; who finds no room is counted. */
-function queue({ key, as, bundles }: Omit<Pile, 'isTable'>, room: CellRoom, lines: number, sizes: Sizes): LaidPile {
+function queue(
+  { key, as, groups: bundles }: Omit<CollectionModel, 'isTable'>,
+  room: CellSlot,
+  lines: number,
+  sizes: StageSizes,
+): LaidPile {
   const isCut = bundles.length > lines
   const shown = isCut ? bundles.slice(0, lines - 1) : bundles
   const width = Math.min(room.width, Math.max(...bundles.map((bundle) => widthOf(bundle, sizes))))
-  const { left: x } = rectOfRow({ ...room, width }, sizes)
+  const { left: x } = getCellSlotRect({ ...room, width }, sizes)
   const yOf = (line: number) => room.y + line * (sizes.cellHeight + 3)
   const text = `+ ${bundles.length - shown.length}`
   return {
@@ -83,13 +96,13 @@ function queue({ key, as, bundles }: Omit<Pile, 'isTable'>, room: CellRoom, line
 }
 
 /** What it covers. */
-export function inkOf({ things, more, name }: LaidPile, { cellHeight }: Sizes): readonly Occupancy[] {
+export function inkOf({ things, more, name }: LaidPile, { cellHeight }: StageSizes): readonly Occupancy[] {
   const rectOf = ({ x, y, width }: Omit<Written, 'text'>) =>
     rectAround({ x: x + width / 2, y }, width / 2 + 1, cellHeight / 2 + 1)
   return [
     ...things.map((thing): Occupancy => ({
       ...rectOf(thing),
-      ...(thing.bundle.state === 'lost' && { is: 'lost' }),
+      ...(thing.bundle.state === 'lost' && { kind: 'lost' }),
     })),
     ...[more, name].flatMap((words) => (words ? rectOf(words) : [])),
   ]
@@ -118,7 +131,7 @@ export class CollectionRenderer {
     for (const box of this.boxes) box.hide()
   }
 
-  draw({ key, as, things, more, frame, name }: LaidPile, sizes: Sizes): void {
+  draw({ key, as, things, more, frame, name }: LaidPile, sizes: StageSizes): void {
     const { cellHeight, cell } = sizes
     this.key = key
     this.group.show(true).set('data-as', as)
@@ -152,13 +165,13 @@ const whichFits = (name: string, px: number, width: number): string =>
 const FRAME = 3
 
 /** What stands for those that find no room. */
-const dotsWidth = ({ cell }: Sizes): number => cell * 1.1
+const dotsWidth = ({ cell }: StageSizes): number => cell * 1.1
 
 /** From the newest back, as many as fit; at least one. */
 function choose(
-  bundles: readonly Bundle[],
+  bundles: readonly ItemGroup[],
   room: number,
-  sizes: Sizes,
+  sizes: StageSizes,
 ): { readonly shown: readonly Sized[]; readonly width: number } {
   const shown: Sized[] = []
   let width = -sizes.gap

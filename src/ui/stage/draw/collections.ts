@@ -1,8 +1,8 @@
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { CellRoom } from '../../../view-model/scene/layout/slots.ts'
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import { stackOf } from '../../../view-model/scene/layout/stack.ts'
-import type { Bundle, Pile } from '../../../view-model/scene/node-storage.ts'
+import type { CellSlot } from '../../../view-model/scene/layout/node-slots.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { stackCollections } from '../../../view-model/scene/layout/collection-stack.ts'
+import type { ItemGroup, CollectionModel } from '../../../view-model/scene/node-storage.ts'
 import type { SvgNode } from './svg-node.ts'
 import { partOf, type Motion } from './motion.ts'
 import { laid, CollectionRenderer, type LaidPile } from './collection.ts'
@@ -11,8 +11,13 @@ import { widthOf } from './item.ts'
 const SLIDE_MS = 500
 
 /** Seen from the node, which stands at `place`; the room is in the stage's own pixels. */
-export const laidUnder = (piles: readonly Pile[], room: CellRoom, place: Point, sizes: Sizes): readonly LaidPile[] =>
-  stackOf(piles, room, sizes).piles.map(({ pile, middle, lines }, i) => {
+export const laidUnder = (
+  piles: readonly CollectionModel[],
+  room: CellSlot,
+  place: Point,
+  sizes: StageSizes,
+): readonly LaidPile[] =>
+  stackCollections(piles, room, sizes).entries.map(({ collection: pile, centerY: middle, lines }, i) => {
     const y = room.y - place.y - sizes.cellHeight / 2 + middle
     // What stands further down has only the width of the room.
     const { stretch, ...rest } = room
@@ -22,16 +27,16 @@ export const laidUnder = (piles: readonly Pile[], room: CellRoom, place: Point, 
 
 /** The same, with the first row in several lines if it is too wide and all of it finds room so. */
 export const laidInLines: typeof laidUnder = (piles, room, place, sizes) => {
-  const deep = { ...room, depth: room.deepest ?? room.depth }
+  const deep = { ...room, depth: room.maxDepth ?? room.depth }
   return laidUnder(inLines(piles, deep, sizes), deep, place, sizes)
 }
 
-function inLines(piles: readonly Pile[], room: CellRoom, sizes: Sizes): readonly Pile[] {
+function inLines(piles: readonly CollectionModel[], room: CellSlot, sizes: StageSizes): readonly CollectionModel[] {
   const [first, ...rest] = piles
   if (first?.as !== 'row') return piles
-  const lines: Bundle[][] = []
+  const lines: ItemGroup[][] = []
   let left = 0
-  for (const bundle of first.bundles) {
+  for (const bundle of first.groups) {
     const width = widthOf(bundle, sizes)
     if (width > left) {
       lines.push([])
@@ -40,8 +45,8 @@ function inLines(piles: readonly Pile[], room: CellRoom, sizes: Sizes): readonly
     lines.at(-1)?.push(bundle)
     left -= width + sizes.gap
   }
-  const rows = lines.map((bundles) => ({ ...first, isTable: false, bundles }))
-  return stackOf(rows, room, sizes).piles.length < rows.length ? piles : [...rows, ...rest]
+  const rows = lines.map((bundles) => ({ ...first, isTable: false, groups: bundles }))
+  return stackCollections(rows, room, sizes).entries.length < rows.length ? piles : [...rows, ...rest]
 }
 
 /** What lies on a node, under it. */
@@ -50,7 +55,7 @@ export class Piles {
   private readonly drawn: CollectionRenderer[] = []
   private readonly motion: Motion
   private piles: readonly LaidPile[] | undefined
-  private sizes: Sizes | undefined
+  private sizes: StageSizes | undefined
   private chosen: string | undefined
 
   constructor(parent: SvgNode, motion: Motion) {
@@ -59,7 +64,7 @@ export class Piles {
   }
 
   /** `brought`: by a message, just now; false: nothing comes about now. */
-  draw(piles: readonly LaidPile[], sizes: Sizes, brought: readonly string[] | false): void {
+  draw(piles: readonly LaidPile[], sizes: StageSizes, brought: readonly string[] | false): void {
     if (piles === this.piles) return
     const before = brought && sizes === this.sizes ? this.spots() : undefined
     this.piles = piles
@@ -91,7 +96,7 @@ export class Piles {
    * Moves items from their previous collection on this node. An item that a message has just brought slides in along its row: on a path
    * from the node, the node would hide it for most of the time while writes keep arriving.
    */
-  private slide(before: readonly Spot[], brought: ReadonlySet<string>, { cell }: Sizes): void {
+  private slide(before: readonly Spot[], brought: ReadonlySet<string>, { cell }: StageSizes): void {
     const moves = this.drawn.flatMap(({ key, boxes }) =>
       boxes.flatMap((box) => {
         const { ops = [] } = box.bundle ?? {}

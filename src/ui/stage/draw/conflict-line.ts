@@ -2,10 +2,10 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
 import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import { sealAt, threadBetween } from '../../../view-model/scene/layout/conflict-line.ts'
-import type { Gaze } from '../../../view-model/scene/scene.ts'
-import { hasThread } from '../../../view-model/scene/visibility.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import { getConflictIconRect, routeConflictLine } from '../../../view-model/scene/layout/conflict-line.ts'
+import type { StageFocus } from '../../../view-model/scene/scene.ts'
+import { showsConflictLine } from '../../../view-model/scene/visibility.ts'
 import { cueAt, getCues } from '../../../runtime/player/pace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
@@ -27,7 +27,7 @@ type Ends = readonly [NodeId, NodeId]
  */
 export function clashAt(run: Run, moment: Moment): Ends | undefined {
   const { plan, timeline } = run
-  if (!hasThread(plan)) return undefined
+  if (!showsConflictLine(plan)) return undefined
   if (isAuthoredRun(plan) && getCues(plan).length > 0 && !cueAt(plan, moment.at)?.isBroken) return undefined
   const { operations, nodes } = timeline.worldAt(moment)
   const clientOf = (op: string) => operations.find((record) => record.op.id === op)?.client
@@ -49,7 +49,7 @@ export function clashAt(run: Run, moment: Moment): Ends | undefined {
 }
 
 /** What a client was told is contradicted by what servers store, whichever of them the thread leads to: so that stays dark. */
-export const gazeAt = (ends: Ends, { plan }: Run): Gaze => ({
+export const gazeAt = (ends: Ends, { plan }: Run): StageFocus => ({
   nodes: ends,
   stores: plan.nodes.some(({ id, client }) => client && ends.includes(id)),
 })
@@ -149,14 +149,14 @@ class Thread {
   }
 
   /** Returns what its octagon covers. */
-  draw(layout: Layout, ink: readonly Occupancy[]): readonly Occupancy[] {
-    const way = this.ends && threadBetween(this.ends, ink, layout)
-    this.reveal(way !== undefined, way?.seal !== undefined)
+  draw(layout: StageLayout, ink: readonly Occupancy[]): readonly Occupancy[] {
+    const way = this.ends && routeConflictLine(this.ends, ink, layout)
+    this.reveal(way !== undefined, way?.icon !== undefined)
     if (!way) return []
     const [from, by, to] = way.curve.map(({ x, y }) => `${rounded(x)},${rounded(y)}`)
     this.line.set('d', `M${from} Q${by} ${to}`)
-    if (!way.seal) return []
-    this.seal.moveTo(way.seal.x, way.seal.y)
-    return [sealAt(way.seal)]
+    if (!way.icon) return []
+    this.seal.moveTo(way.icon.x, way.icon.y)
+    return [getConflictIconRect(way.icon)]
   }
 }

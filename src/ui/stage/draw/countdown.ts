@@ -1,10 +1,10 @@
 import { arc } from 'd3-shape'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { dialPlace, type DialPlace } from '../../../view-model/scene/layout/countdown.ts'
+import { placeCountdown, type CountdownPlacement } from '../../../view-model/scene/layout/place-countdown.ts'
 import { rectAround } from '../../../view-model/scene/layout/geometry.ts'
-import { discAt, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import type { DialLook } from '../../../view-model/scene/nodes.ts'
+import { discOccupancy, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import type { CountdownModel } from '../../../view-model/scene/node-model.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { textWidth } from './text-measure.ts'
 
@@ -17,10 +17,10 @@ export class Countdown {
   private readonly rim: SvgNode<'circle'>
   private readonly part: SvgNode<'path'>
   private readonly text: SvgNode<'text'>
-  private layout: Layout | undefined
+  private layout: StageLayout | undefined
   private widest = ''
   private dials: readonly NodeId[] = []
-  private place: DialPlace | undefined
+  private place: CountdownPlacement | undefined
 
   constructor(parent: SvgNode) {
     this.group = parent.later('g', 'dial')
@@ -31,10 +31,10 @@ export class Countdown {
 
   /** `rim`: from the node’s middle to its edge. `dials`: of whom one is shown. Returns what it covers, seen from the node. */
   draw(
-    dial: DialLook | undefined,
+    dial: CountdownModel | undefined,
     id: NodeId,
     rim: number,
-    layout: Layout,
+    layout: StageLayout,
     dials: readonly NodeId[],
   ): readonly Occupancy[] {
     const { small, crowded } = layout.sizes
@@ -46,15 +46,15 @@ export class Countdown {
       this.layout = layout
       this.dials = dials
       this.widest = widest
-      this.place = dialPlace(id, rim, textWidth(widest, small), layout, dials)
+      this.place = placeCountdown(id, rim, textWidth(widest, small), layout, dials)
     }
-    const { radius, towards, x, y, hasWords } = this.place
+    const { radius, towards, x, y, showsLabel: hasWords } = this.place
     this.group.moveTo(x, y)
     this.rim.set('r', rounded(radius))
-    const endAngle = (Math.round(dial.left * STEPS) / STEPS) * 2 * Math.PI
+    const endAngle = (Math.round(dial.fractionLeft * STEPS) / STEPS) * 2 * Math.PI
     this.part.set('d', arc()({ innerRadius: 0, outerRadius: radius, startAngle: 0, endAngle }) ?? '')
     this.text.show(hasWords)
-    const face = discAt({ x, y }, radius)
+    const face = discOccupancy({ x, y }, radius)
     if (!hasWords) return [face]
     const beside = radius + small * 0.4
     this.text.setAll({ x: rounded(towards === 'left' ? -beside : beside), y: rounded(small * 0.35) })

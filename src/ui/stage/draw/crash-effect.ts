@@ -1,7 +1,7 @@
 import { easeCubicOut } from 'd3-ease'
 import { line } from 'd3-shape'
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import type { NodeModel } from '../../../view-model/scene/nodes.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { NodeModel } from '../../../view-model/scene/node-model.ts'
 import { ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { partOf, type Motion } from './motion.ts'
@@ -49,7 +49,7 @@ export class CrashEffect {
   }
 
   /** `kind`: what it was. */
-  strike(kind: NodeModel['kind'], { radius, unit }: Sizes): void {
+  strike(kind: NodeModel['kind'], { radius, unit }: StageSizes): void {
     const edge = breakOf(radius)
     this.group.set('data-kind', kind)
     for (const [side, half] of this.halves.entries()) {

@@ -1,9 +1,9 @@
 import { easeBounceOut, easeCubicInOut, easeCubicOut } from 'd3-ease'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { restOf, type LostCrown } from '../../../view-model/scene/crown.ts'
-import { between, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import type { NodeModel } from '../../../view-model/scene/nodes.ts'
+import { getCrownRestPosition, type LostCrown } from '../../../view-model/scene/crown.ts'
+import { lerpPoint, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import type { NodeModel } from '../../../view-model/scene/node-model.ts'
 import type { SvgNode } from './svg-node.ts'
 import { rounded } from './svg-node.ts'
 import { crown } from './glyphs.ts'
@@ -17,7 +17,7 @@ const TURNED = 100
 interface Drawn {
   readonly lost: LostCrown | undefined
   readonly at: Micros
-  readonly layout: Layout
+  readonly layout: StageLayout
 }
 
 /** The crown falls from a leader that is lost, lies there while nobody leads, and flies to whoever is elected. */
@@ -42,8 +42,8 @@ export class FallenCrown {
     const { lost, at, layout } = next
     const isSame = before?.lost?.since === lost?.since && before?.lost?.to === lost?.to
     if (isSame && before?.layout === layout && (isLive || before.at === at)) return
-    const rest = lost && restOf(lost.from, nodes, layout)
-    const [from, to] = [lost?.from, lost?.to].map((id) => id && layout.places.get(id))
+    const rest = lost && getCrownRestPosition(lost.from, nodes, layout)
+    const [from, to] = [lost?.from, lost?.to].map((id) => id && layout.positions.get(id))
     if (!lost || !rest || !from || layout.sizes.crowded) return this.hide()
     const { radius, unit } = layout.sizes
     const above = ({ x, y }: Point): Point => ({ x, y: y - radius - 5 * unit })
@@ -59,7 +59,7 @@ export class FallenCrown {
       }
       if (!to || share === 1) return this.hide()
       const way = easeCubicInOut(share)
-      const { x, y } = between(rest, above(to), way)
+      const { x, y } = lerpPoint(rest, above(to), way)
       this.put({ x, y: y - 110 * unit * Math.sin(Math.PI * way) }, side * TURNED * (1 - way), unit)
     }
     this.await(lost.to)

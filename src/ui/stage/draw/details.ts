@@ -1,11 +1,17 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { detailAt } from '../../../view-model/scene/layout/detail.ts'
-import { distanceTo, overlap, rectAround, type Point, type Rect } from '../../../view-model/scene/layout/geometry.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import type { Berth } from '../../../view-model/scene/layout/ring.ts'
-import type { NodeSlots } from '../../../view-model/scene/layout/slots.ts'
-import { hasNameInside, type Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import type { NodeModel } from '../../../view-model/scene/nodes.ts'
+import { placeRingNodeDetails } from '../../../view-model/scene/layout/ring-node-details.ts'
+import {
+  distanceToRect,
+  rectsOverlap,
+  rectAround,
+  type Point,
+  type Rect,
+} from '../../../view-model/scene/layout/geometry.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import type { RingSlot } from '../../../view-model/scene/layout/ring-placement.ts'
+import type { NodeSlots } from '../../../view-model/scene/layout/node-slots.ts'
+import { hasNameInside, type StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { NodeModel } from '../../../view-model/scene/node-model.ts'
 import { labelSize } from './bodies.ts'
 import { HANDLE } from '../input/menu-button.ts'
 import { textWidth } from './text-measure.ts'
@@ -21,9 +27,9 @@ const CLOCK = 8
 export function detailsOf(
   looks: readonly NodeModel[],
   pointed: readonly NodeId[],
-  layout: Layout,
+  layout: StageLayout,
 ): ReadonlyMap<NodeId, NodeSlots> {
-  const { box, sizes, places, berths } = layout
+  const { box, sizes, positions: places, ringSlots: berths } = layout
   const details = new Map<NodeId, NodeSlots>()
   if (!berths) return details
   const discs = [...places.values()]
@@ -37,24 +43,24 @@ export function detailsOf(
   for (const { look, rank } of ranked.toSorted((a, b) => b.rank - a.rank)) {
     const [place, berth] = [places.get(look.id), berths.get(look.id)]
     if (!place || !berth) continue
-    const words = [headline(look, sizes), look.trouble].filter((word) => word !== '')
+    const words = [headline(look, sizes), look.faultLabel].filter((word) => word !== '')
     const widths = words.map((word) => textWidth(word, sizes.small) * 1.05)
     if (look.clock) widths.push(sizes.small * CLOCK)
     const wanted = {
       lines: widths.length,
       width: Math.max(0, ...widths),
-      cells: rank > 1 ? Math.min(look.store[0]?.bundles.length ?? 0, MOST_CELLS) : 0,
-      away: rank > 2 ? HANDLE : 0,
+      cells: rank > 1 ? Math.min(look.store[0]?.groups.length ?? 0, MOST_CELLS) : 0,
+      padding: rank > 2 ? HANDLE : 0,
     }
     // It may have to go farther in, so as not to lie on those beside the node.
     const tries = [0, 1, 2, 3, 4, 5, 6].map((steps) =>
-      detailAt(place, berth, { ...wanted, away: wanted.away + steps * sizes.small }, box, sizes),
+      placeRingNodeDetails(place, berth, { ...wanted, padding: wanted.padding + steps * sizes.small }, box, sizes),
     )
     const isClear = ({ rect }: { readonly rect: Rect }): boolean =>
-      !discs.some((disc) => distanceTo(rect, disc) < sizes.radius)
+      !discs.some((disc) => distanceToRect(rect, disc) < sizes.radius)
     const detail = tries.find(isClear) ?? tries[0]
     if (!detail) continue
-    if (taken.some((other) => overlap(other, detail.rect))) continue
+    if (taken.some((other) => rectsOverlap(other, detail.rect))) continue
     taken.push(detail.rect)
     details.set(look.id, detail)
   }
@@ -62,13 +68,13 @@ export function detailsOf(
 }
 
 /** On a ring the ⋯ of a node is on its inner side, where it hides no neighbour. */
-export const placeOfHandle = (place: Point, { inward }: Berth, { radius }: Sizes): Point => ({
+export const placeOfHandle = (place: Point, { inward }: RingSlot, { radius }: StageSizes): Point => ({
   x: place.x + inward.x * (radius + HANDLE * 0.6),
   y: place.y + inward.y * (radius + HANDLE * 0.6),
 })
 
 /** What its disc does not say. */
-export function headline({ name, label, client }: NodeModel, sizes: Sizes): string {
+export function headline({ name, label, client }: NodeModel, sizes: StageSizes): string {
   const isNamed = !client && hasNameInside(sizes)
   const isLabelled = client || labelSize(label, sizes) > 0
   return [isNamed ? '' : name, isLabelled ? '' : label].filter((word) => word !== '').join(' · ')

@@ -1,5 +1,5 @@
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import type { NodeModel } from '../../../view-model/scene/nodes.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { NodeModel } from '../../../view-model/scene/node-model.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { crown } from './glyphs.ts'
 import { partOf, type Motion } from './motion.ts'
@@ -15,7 +15,7 @@ interface Votes {
 }
 
 /** `2/3`: two of the three votes that a candidate needs. */
-export function votesOf({ kind, badge }: NodeModel, { crowded }: Sizes): Votes | undefined {
+export function votesOf({ kind, badge }: NodeModel, { crowded }: StageSizes): Votes | undefined {
   const [, count, needed] = /^(\d+)\/(\d+)$/.exec(badge) ?? []
   const votes = { count: Number(count), needed: Number(needed) }
   return kind === 'candidate' && !crowded && votes.needed <= MOST_VOTES ? votes : undefined
@@ -37,7 +37,7 @@ export class Crowning {
   }
 
   /** `isLive`: it happens now, and is not just where the playhead was put. */
-  draw(look: NodeModel, sizes: Sizes, isLive: boolean): void {
+  draw(look: NodeModel, sizes: StageSizes, isLive: boolean): void {
     const isLeader = look.kind === 'leader'
     const votes = votesOf(look, sizes)
     const isElected = isLeader && !this.isLeader
@@ -60,7 +60,7 @@ export class Crowning {
     paint(Infinity)
   }
 
-  private mark(needed: number, filled: number, { radius, unit }: Sizes): void {
+  private mark(needed: number, filled: number, { radius, unit }: StageSizes): void {
     for (const [i, pip] of this.pips.entries()) {
       pip.show(i < needed)
       if (i >= needed) continue
@@ -69,7 +69,7 @@ export class Crowning {
     }
   }
 
-  private land(share: number, { radius, unit }: Sizes): void {
+  private land(share: number, { radius, unit }: StageSizes): void {
     const scale = unit * 1.1 * (1.4 - 0.4 * share)
     const y = -radius - 5 * unit - 16 * unit * (1 - share)
     this.crown.show(share > 0).set('opacity', rounded(share))

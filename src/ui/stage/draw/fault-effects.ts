@@ -28,8 +28,8 @@ export class FaultEffects {
   draw(scene: Scene, shown: Shown, { layout, places }: Arrangement, isLive: boolean): void {
     if (!layout) return
     const { crown, at, plan, hidden } = shown
-    const looks = scene.nodes.map(({ look }) => look)
-    this.strings.draw(scene.links, looks, places, layout.faults, isLive)
+    const looks = scene.nodes.map(({ model: look }) => look)
+    this.strings.draw(scene.links, looks, places, layout.cracks, isLive)
     const isSecret = [crown?.from, crown?.to].some((id) => id !== undefined && hidden?.has(id))
     this.crown.draw({ lost: isSecret ? undefined : crown, at, layout }, looks, isLive, plan.pace)
   }

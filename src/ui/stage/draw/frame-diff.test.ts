@@ -16,8 +16,8 @@ function shownAt(ms: number, isPlaying: boolean, { timeline, plan } = run): Show
     at,
     plan,
     trace: timeline.trace,
-    traced,
-    endangered: new Map(),
+    eventCount: traced,
+    risks: new Map(),
     isPlaying,
   }
 }

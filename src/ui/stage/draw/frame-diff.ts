@@ -4,17 +4,14 @@ import type { Plan } from '../../../core/engine/plan.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { pillOf } from '../../../view-model/scene/node-face.ts'
-import { hopOf } from '../../../view-model/scene/median-delay.ts'
-import { lostCrownAt, type LostCrown } from '../../../view-model/scene/crown.ts'
+import { getMessageLabel } from '../../../view-model/scene/protocol-view-cache.ts'
+import { getMedianServerDelay } from '../../../view-model/scene/median-delay.ts'
+import { getLostCrownAt, type LostCrown } from '../../../view-model/scene/crown.ts'
 import type { SceneInput } from '../../../view-model/scene/scene.ts'
-import { onStage } from '../../../view-model/scene/visibility.ts'
+import { getVisibleWorld } from '../../../view-model/scene/visibility.ts'
 
 /** What there is to draw: a run at its playhead. */
-export interface Shown extends Pick<
-  SceneInput,
-  'world' | 'at' | 'plan' | 'trace' | 'traced' | 'endangered' | 'hidden'
-> {
+export interface Shown extends Pick<SceneInput, 'world' | 'at' | 'plan' | 'trace' | 'eventCount' | 'risks' | 'hidden'> {
   readonly crown?: LostCrown | undefined
   /** What lies on no node; undefined where nothing ever does. */
   readonly picture?: readonly Visual[] | undefined
@@ -26,14 +23,14 @@ export function shownOf(
   { timeline, plan }: Pick<Run, 'timeline' | 'plan'>,
   moment: Moment,
   at: Micros,
-): Pick<Shown, 'world' | 'at' | 'plan' | 'trace' | 'traced' | 'crown'> {
+): Pick<Shown, 'world' | 'at' | 'plan' | 'trace' | 'eventCount' | 'crown'> {
   return {
-    world: onStage(timeline.worldAt(moment), plan),
+    world: getVisibleWorld(timeline.worldAt(moment), plan),
     at,
     plan,
     trace: timeline.trace,
-    traced: timeline.traceCount(moment),
-    crown: lostCrownAt(timeline, moment),
+    eventCount: timeline.traceCount(moment),
+    crown: getLostCrownAt(timeline, moment),
   }
 }
 
@@ -54,14 +51,17 @@ export interface FrameDiff {
 /** What takes less than so many frames is not seen to fly. */
 export const LEAST_FRAMES = 4
 
-export function diffFrames({ at, plan, trace, traced, isPlaying }: Shown, before: Shown | undefined): FrameDiff {
+export function diffFrames(
+  { at, plan, trace, eventCount: traced, isPlaying }: Shown,
+  before: Shown | undefined,
+): FrameDiff {
   const isLive = before !== undefined && (isPlaying || before.isPlaying || plan !== before.plan)
   const reached = new Map<NodeId, readonly string[]>()
   const asked: NodeId[] = []
-  for (let id = isLive ? before.traced : traced; id < traced; id++) {
+  for (let id = isLive ? before.eventCount : traced; id < traced; id++) {
     const event = trace[id]
     if (event?.kind === 'deliver') {
-      const { carries = [] } = pillOf(plan.protocol, event.message)
+      const { carries = [] } = getMessageLabel(plan.protocol, event.message)
       reached.set(event.node, [...(reached.get(event.node) ?? []), ...carries])
     } else if (event?.kind === 'call' && !event.operator) asked.push(event.node)
   }
@@ -69,4 +69,4 @@ export function diffFrames({ at, plan, trace, traced, isPlaying }: Shown, before
   return { isLive, reached, asked, stride, isHurried: stride * LEAST_FRAMES > hop(plan) }
 }
 
-const hop = memoizeWeak((plan: Plan): Micros => hopOf(plan) || Infinity)
+const hop = memoizeWeak((plan: Plan): Micros => getMedianServerDelay(plan) || Infinity)

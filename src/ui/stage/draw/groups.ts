@@ -1,4 +1,4 @@
-import type { TieLook } from '../../../view-model/scene/groups.ts'
+import type { NodeGroupModel } from '../../../view-model/scene/node-groups.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 
 /** Nodes that belong together: a broad line through them, or beside them one with a dot for each copy. */
@@ -10,7 +10,7 @@ export class Ties {
     this.layer = layer
   }
 
-  draw(ties: readonly TieLook[], unit: number): void {
+  draw(ties: readonly NodeGroupModel[], unit: number): void {
     while (this.drawn.length < ties.length) this.drawn.push(new TieDrawing(this.layer))
     for (const [i, drawing] of this.drawn.entries()) drawing.draw(ties[i], unit)
   }
@@ -26,10 +26,10 @@ class TieDrawing {
     this.line = this.group.add('path', 'line')
   }
 
-  draw(tie: TieLook | undefined, unit: number): void {
+  draw(tie: NodeGroupModel | undefined, unit: number): void {
     this.group.show(tie !== undefined)
     if (!tie) return
-    const { as, d, says, dots, isMissing } = tie
+    const { as, d, description: says, dots, isMissing } = tie
     this.group.setAll({ 'data-as': as, 'data-missing': String(isMissing), 'aria-label': says })
     this.line.set('d', d)
     while (this.dots.length < dots.length) this.dots.push(this.group.add('circle', 'copy'))

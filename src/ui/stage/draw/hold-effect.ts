@@ -1,5 +1,5 @@
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { breakOf } from './crash-effect.ts'
 import type { SvgNode } from './svg-node.ts'
 import { partOf, type Motion } from './motion.ts'
@@ -18,7 +18,7 @@ export class HoldEffect {
   }
 
   /** `lastsMs`: until it breaks. */
-  begin(place: Point, { radius }: Sizes, lastsMs: number): void {
+  begin(place: Point, { radius }: StageSizes, lastsMs: number): void {
     this.crack.set('d', `M${breakOf(radius)}`).moveTo(place.x, place.y)
     this.motion.run(lastsMs, (ageMs) => {
       const share = partOf(ageMs, CLICK_MS, lastsMs)

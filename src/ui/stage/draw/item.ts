@@ -1,19 +1,19 @@
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import type { Bundle } from '../../../view-model/scene/node-storage.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { ItemGroup } from '../../../view-model/scene/node-storage.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { check } from './glyphs.ts'
 import { textWidth, valueIn } from './text-measure.ts'
 
 /** Where nothing is known to be safe, there is room for the sign all the same: a commit moves nothing. */
-export const widthOf = ({ text, state, stamp }: Bundle, sizes: Sizes): number =>
+export const widthOf = ({ text, state, version: stamp }: ItemGroup, sizes: StageSizes): number =>
   stampWidth(stamp, sizes) +
   textWidth(text, sizes.cell, 'mono') +
   sizes.cell * 1.1 +
   (state === 'sure' || state === 'open' ? signWidth(sizes) : 0)
 
 /** The same within so many px: what has to be said in fewer words takes no more room than these. */
-export function widthWithin(bundle: Bundle, most: number, sizes: Sizes): number {
+export function widthWithin(bundle: ItemGroup, most: number, sizes: StageSizes): number {
   const whole = widthOf(bundle, sizes)
   if (whole <= most) return whole
   const { text } = bundle
@@ -22,14 +22,14 @@ export function widthWithin(bundle: Bundle, most: number, sizes: Sizes): number 
   return brief.endsWith('…') ? most : Math.min(most, around + textWidth(brief, sizes.cell, 'mono'))
 }
 
-const stampWidth = (stamp: string | undefined, { cell }: Sizes): number =>
+const stampWidth = (stamp: string | undefined, { cell }: StageSizes): number =>
   stamp === undefined ? 0 : textWidth(stamp, cell) + cell * 0.6
 
-const signWidth = ({ cell }: Sizes): number => cell * 0.85
+const signWidth = ({ cell }: StageSizes): number => cell * 0.85
 
 /** One thing, or several that are told as one. */
 export class ThingBox {
-  bundle: Bundle | undefined
+  bundle: ItemGroup | undefined
   /** The middle of its left edge. */
   at: Point = { x: 0, y: 0 }
   width = 0
@@ -56,7 +56,7 @@ export class ThingBox {
     this.group.show(false)
   }
 
-  draw(bundle: Bundle, at: Point, whole: number, sizes: Sizes): void {
+  draw(bundle: ItemGroup, at: Point, whole: number, sizes: StageSizes): void {
     this.bundle = bundle
     this.at = at
     this.width = whole
@@ -68,8 +68,8 @@ export class ThingBox {
     const inset = state === 'sure' ? signWidth(sizes) : 0
     const inner = whole - inset - cell * 0.6
     // A stamp takes the room of a key, but not that of a value.
-    const isStamped = !valueIn(text, cell, inner - stampWidth(bundle.stamp, sizes), 'mono').endsWith('…')
-    const width = whole - this.date(isStamped ? bundle.stamp : undefined, whole, sizes)
+    const isStamped = !valueIn(text, cell, inner - stampWidth(bundle.version, sizes), 'mono').endsWith('…')
+    const width = whole - this.date(isStamped ? bundle.version : undefined, whole, sizes)
     const shown = valueIn(text, cell, inner - (whole - width), 'mono')
     this.text.setAll({ x: rounded((width + inset) / 2), y: rounded(cell * 0.34), 'font-size': cell }).setText(shown)
     const isOut = state === 'out' || state === 'lost'
@@ -80,7 +80,7 @@ export class ThingBox {
   }
 
   /** At its right end; returns how wide that is. */
-  private date(stamp: string | undefined, right: number, sizes: Sizes): number {
+  private date(stamp: string | undefined, right: number, sizes: StageSizes): number {
     const { cell, cellHeight } = sizes
     const width = stampWidth(stamp, sizes)
     for (const part of [this.tab, this.stamp]) part.show(stamp !== undefined)

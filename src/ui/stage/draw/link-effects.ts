@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { crossing, type CrackPath } from '../../../view-model/scene/layout/crack.ts'
-import { between, distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { LinkModel } from '../../../view-model/scene/links.ts'
-import type { NodeModel } from '../../../view-model/scene/nodes.ts'
-import type { Places } from '../../../view-model/scene/link-geometry.ts'
+import { findCrackCrossing, type CrackPath } from '../../../view-model/scene/layout/crack-path.ts'
+import { lerpPoint, distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import type { LinkModel } from '../../../view-model/scene/link-model.ts'
+import type { NodeModel } from '../../../view-model/scene/node-model.ts'
+import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
 import { rounded, type SvgNode } from './svg-node.ts'
 import type { Motion } from './motion.ts'
 
@@ -33,7 +33,7 @@ export class LinkEffects {
   draw(
     links: readonly LinkModel[],
     nodes: readonly NodeModel[],
-    places: Places,
+    places: NodePositions,
     faults: readonly CrackPath[],
     isLive: boolean,
   ): void {
@@ -49,7 +49,7 @@ export class LinkEffects {
         const [from, to] = [places.get(a), places.get(b)]
         if (!from || !to) return []
         if (state !== 'whole' && whole.has(key)) {
-          const share = crossing(from, to, faults) ?? 0.5
+          const share = findCrackCrossing(from, to, faults) ?? 0.5
           return [
             { from, to, reach: share, isTorn: true },
             { from: to, to: from, reach: 1 - share, isTorn: true },
@@ -81,7 +81,7 @@ function swung({ from, to, reach, isTorn }: Loose, ageMs: number): string {
   const sway = (isTorn ? 26 : 18) * Math.exp(-ageMs / 200) * Math.cos(ageMs / (isTorn ? 38 : 27))
   const end = reach * (isTorn ? 1 - 0.42 * Math.min(1, ageMs / 340) : 1)
   const beside = (share: number, out: number): Point => {
-    const { x, y } = between(from, to, share)
+    const { x, y } = lerpPoint(from, to, share)
     return { x: x - ((to.y - from.y) / length) * out, y: y + ((to.x - from.x) / length) * out }
   }
   const [bend, tip] = [beside(end / 2, isTorn ? -sway : 2 * sway), beside(end, isTorn ? sway : 0)]

@@ -1,13 +1,13 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { CueFocus } from '../../../core/engine/scenario.ts'
-import { between, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import { lerpPoint, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import { rectOfWords } from '../../../view-model/scene/layout/slots.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import { roomForLinkWords, shareOfSign } from '../../../view-model/scene/layout/link-labels.ts'
-import { pairKey, type LinkModel } from '../../../view-model/scene/links.ts'
-import { isBack } from '../../../view-model/scene/scene.ts'
-import type { Places } from '../../../view-model/scene/link-geometry.ts'
+import { getTextSlotRect } from '../../../view-model/scene/layout/node-slots.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import { findLinkLabelSlot, getLinkIconFraction } from '../../../view-model/scene/layout/link-labels.ts'
+import { pairKey, type LinkModel } from '../../../view-model/scene/link-model.ts'
+import { isOutOfFocus } from '../../../view-model/scene/scene.ts'
+import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { scissors } from './glyphs.ts'
 import { standsFor } from '../input/hit-test.ts'
@@ -19,7 +19,7 @@ export class Links {
   private readonly signs: SvgNode
   private readonly drawn = new Map<string, LinkDrawing>()
   private links: readonly LinkModel[] | undefined
-  private places: Places | undefined
+  private places: NodePositions | undefined
   private eye: CueFocus | undefined
 
   /** `signs` lies over the cracks. */
@@ -31,21 +31,21 @@ export class Links {
   /** What was done to them is written where `ink` leaves room; returns where. */
   draw(
     links: readonly LinkModel[],
-    places: Places,
-    layout: Layout,
+    places: NodePositions,
+    layout: StageLayout,
     eye?: CueFocus,
     ink: readonly Occupancy[] = [],
   ): readonly Occupancy[] {
     if (links !== this.links || places !== this.places || eye !== this.eye) this.lay(links, places, layout, eye)
     const written: Occupancy[] = []
     for (const drawing of this.drawn.values()) {
-      const words = drawing.write(layout, drawing.look.words === '' ? [] : [...ink, ...written])
+      const words = drawing.write(layout, drawing.look.faultLabel === '' ? [] : [...ink, ...written])
       if (words) written.push(words)
     }
     return written
   }
 
-  private lay(links: readonly LinkModel[], places: Places, layout: Layout, eye?: CueFocus): void {
+  private lay(links: readonly LinkModel[], places: NodePositions, layout: StageLayout, eye?: CueFocus): void {
     this.eye = eye
     this.links = links
     this.places = places
@@ -57,7 +57,7 @@ export class Links {
         drawing = new LinkDrawing(this.layer, this.signs, link)
         this.drawn.set(link.key, drawing)
       }
-      drawing.draw(link, a, b, layout, isBack(eye, link.a, link.b))
+      drawing.draw(link, a, b, layout, isOutOfFocus(eye, link.a, link.b))
     }
     if (links.length === this.drawn.size) return
     const present = new Set(links.map((link) => link.key))
@@ -118,7 +118,7 @@ export class LinkDrawing {
     for (const part of [this.group, this.sign, this.words]) part.node.remove()
   }
 
-  draw(link: LinkModel, a: Point, b: Point, layout: Layout, isAside: boolean): void {
+  draw(link: LinkModel, a: Point, b: Point, layout: StageLayout, isAside: boolean): void {
     this.look = link
     this.group.show(!link.idle)
     this.a = a
@@ -126,7 +126,7 @@ export class LinkDrawing {
     this.group.setAll({
       'aria-label': pressedText(this.group, 'link', link.title),
       'data-state': link.state,
-      'data-line': link.line,
+      'data-line': link.lineStyle,
       'data-client': String(link.client),
       'data-faint': String(link.isFaint),
       'data-back': String(isAside),
@@ -134,9 +134,9 @@ export class LinkDrawing {
     for (const line of this.lines) {
       line.setAll({ x1: rounded(a.x), y1: rounded(a.y), x2: rounded(b.x), y2: rounded(b.y) })
     }
-    this.core.show(link.line === 'narrow')
-    const share = shareOfSign(link, a, b, layout)
-    const middle = between(a, b, share)
+    this.core.show(link.lineStyle === 'narrow')
+    const share = getLinkIconFraction(link, a, b, layout)
+    const middle = lerpPoint(a, b, share)
     const { unit } = layout.sizes
     const turn = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI + 90
     const hasSign = link.state !== 'whole' && link.state !== 'severed'
@@ -146,8 +146,8 @@ export class LinkDrawing {
       .set('transform', `translate(${rounded(middle.x)},${rounded(middle.y)}) rotate(${rounded(turn)}) scale(${unit})`)
   }
 
-  write(layout: Layout, ink: readonly Occupancy[]): Occupancy | undefined {
-    const room = roomForLinkWords(this.look, this.a, this.b, layout, ink)
+  write(layout: StageLayout, ink: readonly Occupancy[]): Occupancy | undefined {
+    const room = findLinkLabelSlot(this.look, this.a, this.b, layout, ink)
     this.words.show(room !== undefined)
     if (!room) return undefined
     this.words
@@ -156,7 +156,7 @@ export class LinkDrawing {
         y: rounded(room.y + layout.sizes.small * 0.35),
         'text-anchor': room.anchor,
       })
-      .setText(this.look.words)
-    return rectOfWords(room, layout.sizes)
+      .setText(this.look.faultLabel)
+    return getTextSlotRect(room, layout.sizes)
   }
 }

@@ -1,14 +1,14 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { commas } from '../../../view-model/scene/display-names.ts'
-import { roomForAbout, type About, type Line } from '../../../view-model/scene/layout/node-captions.ts'
-import { edgesOf, RIM } from '../../../view-model/scene/layout/node-extents.ts'
-import { moved, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import type { Berth } from '../../../view-model/scene/layout/ring.ts'
-import { rectOfWords, type NodeSlots } from '../../../view-model/scene/layout/slots.ts'
-import { hasNameInside, type Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import { LINE } from '../../../view-model/scene/layout/label-slots.ts'
-import { looksAlike, type NodeModel } from '../../../view-model/scene/nodes.ts'
+import { joinWithCommas } from '../../../view-model/scene/display-names.ts'
+import { placeNodeCaption, type NodeCaption, type CaptionLine } from '../../../view-model/scene/layout/node-captions.ts'
+import { getStageBounds, RIM_WIDTH } from '../../../view-model/scene/layout/node-extents.ts'
+import { translateOccupancy, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import type { RingSlot } from '../../../view-model/scene/layout/ring-placement.ts'
+import { getTextSlotRect, type NodeSlots } from '../../../view-model/scene/layout/node-slots.ts'
+import { hasNameInside, type StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { LINE_HEIGHT } from '../../../view-model/scene/layout/label-slots.ts'
+import { isSameNodeModel, type NodeModel } from '../../../view-model/scene/node-model.ts'
 import type { SceneNode } from '../../../view-model/scene/scene.ts'
 import { standsFor } from '../input/hit-test.ts'
 import { ClientBody, isNamedInside, isTermInside, labelSize, ServerBody, type Body } from './bodies.ts'
@@ -35,7 +35,7 @@ export class Nodes {
   private chosen: string | undefined
   private differing: ReadonlySet<NodeId> = new Set()
   private shown: readonly SceneNode[] = []
-  private layout: Layout | undefined
+  private layout: StageLayout | undefined
   private pointed: readonly NodeId[] = []
   private details: ReadonlyMap<NodeId, NodeSlots> = new Map()
   /** Who shows how much is left of something; the same array as long as they are the same. */
@@ -52,25 +52,25 @@ export class Nodes {
   /** Words about them yield to `written`, and to each other. Returns all that is covered then. */
   draw(
     nodes: readonly SceneNode[],
-    layout: Layout,
+    layout: StageLayout,
     news?: FrameDiff,
     written: readonly Occupancy[] = [],
   ): readonly Occupancy[] {
     const isSame =
       layout === this.layout &&
       nodes.length === this.shown.length &&
-      nodes.every(({ look }, i) => looksAlike(look, this.shown[i]?.look))
+      nodes.every(({ model: look }, i) => isSameNodeModel(look, this.shown[i]?.model))
     this.shown = nodes
     this.layout = layout
     if (!isSame) this.detail()
-    const dials = nodes.flatMap(({ look, dial }) => (dial ? look.id : []))
+    const dials = nodes.flatMap(({ model: look, countdown: dial }) => (dial ? look.id : []))
     if (dials.join() !== this.dials.join()) this.dials = dials
     const ink = [...written]
     for (const node of nodes) {
-      const { id } = node.look
+      const { id } = node.model
       let drawing = this.drawn.get(id)
       if (!drawing) {
-        drawing = new NodeDrawing(this.layer, this.under, node.look, this.motion)
+        drawing = new NodeDrawing(this.layer, this.under, node.model, this.motion)
         this.drawn.set(id, drawing)
         drawing.piles.choose(this.chosen)
         drawing.differ(this.differing.has(id))
@@ -78,12 +78,12 @@ export class Nodes {
       ink.push(...drawing.draw(node, layout, this.dials, this.details.get(id), news))
     }
     for (const node of nodes) {
-      const words = this.drawn.get(node.look.id)?.write(node, layout, ink, this.details.has(node.look.id))
+      const words = this.drawn.get(node.model.id)?.write(node, layout, ink, this.details.has(node.model.id))
       if (words) ink.push(words)
     }
     if (nodes.length === this.drawn.size) return ink
     for (const [id, drawing] of this.drawn) {
-      if (nodes.some((node) => node.look.id === id)) continue
+      if (nodes.some((node) => node.model.id === id)) continue
       drawing.remove()
       this.drawn.delete(id)
     }
@@ -94,14 +94,14 @@ export class Nodes {
   point(ids: readonly NodeId[]): void {
     if (ids.join() === this.pointed.join()) return
     this.pointed = ids
-    if (!this.layout?.berths) return
+    if (!this.layout?.ringSlots) return
     this.detail()
     this.draw(this.shown, this.layout)
   }
 
   private detail(): void {
     const { shown, pointed, layout } = this
-    const looks = shown.map((node) => node.look)
+    const looks = shown.map((node) => node.model)
     if (layout) this.details = detailsOf(looks, pointed, layout)
   }
 
@@ -147,7 +147,7 @@ class NodeDrawing {
   private differs = false
   readonly piles: Piles
   private look: NodeModel | undefined
-  private layout: Layout | undefined
+  private layout: StageLayout | undefined
   private room: NodeSlots | undefined
   private laid: readonly LaidPile[] = []
   /** What it covers with all that lies on it, seen from its middle. */
@@ -191,15 +191,23 @@ class NodeDrawing {
 
   /** `detail`: the room for what is said about it on demand. Returns what it covers. */
   draw(
-    { look, x, y, ring, dial, isBack, isStoreBack }: SceneNode,
-    layout: Layout,
+    {
+      model: look,
+      x,
+      y,
+      timerFractionLeft: ring,
+      countdown: dial,
+      isDimmed: isBack,
+      isStoreDimmed: isStoreBack,
+    }: SceneNode,
+    layout: StageLayout,
     dials: readonly NodeId[],
     detail: NodeSlots | undefined,
     { isLive, reached }: Pick<FrameDiff, 'isLive' | 'reached'> = nothing,
   ): readonly Occupancy[] {
     const { sizes } = layout
-    const place = layout.places.get(look.id)
-    const room = detail ?? layout.rooms.get(look.id)
+    const place = layout.positions.get(look.id)
+    const room = detail ?? layout.slots.get(look.id)
     if (!place || !room) return []
     this.group.moveTo(x, y)
     this.store.moveTo(x, y)
@@ -212,7 +220,7 @@ class NodeDrawing {
     this.face.draw(sizes.crowded ? undefined : offset, rim * 0.74, sizes.unit, isLive)
     const brought = isLive ? reached.get(look.id) : undefined
     if (brought) this.pulse.beat(rim, !look.client, sizes)
-    if (!looksAlike(look, this.look) || layout !== this.layout || room !== this.room) {
+    if (!isSameNodeModel(look, this.look) || layout !== this.layout || room !== this.room) {
       if (look.store !== this.look?.store || room !== this.room)
         this.laid = (look.wraps ? laidInLines : laidUnder)(look.store, room.cells, place, sizes)
       const { laid } = this
@@ -224,55 +232,55 @@ class NodeDrawing {
         'data-kind': look.kind,
         'data-up': look.up,
         'data-stale': String(look.stale),
-        'data-amiss': String(look.amiss),
+        'data-amiss': String(look.isBadgeError),
         'data-client': String(look.client),
       })
-      const berth = layout.berths?.get(look.id)
+      const berth = layout.ringSlots?.get(look.id)
       this.hit.show(berth !== undefined)
       if (berth) this.hit.setAll(hitOf(berth, sizes))
-      const { left, right } = edgesOf(layout.box)
+      const { left, right } = getStageBounds(layout.box)
       this.ink = [
         ...this.body.draw(look, sizes, isLive, { left: left - place.x, right: right - place.x }),
-        ...laid.flatMap((pile) => inkOf(pile, sizes)).map((ink) => ({ ...ink, of: look.id })),
+        ...laid.flatMap((pile) => inkOf(pile, sizes)).map((ink) => ({ ...ink, nodeId: look.id })),
       ]
       this.unequal.draw(this.differs, look.client, sizes)
       this.pulse.afterwards(() => this.piles.draw(laid, sizes, isLive && (brought ?? [])), isLive)
     }
     // On a ring nothing is written where anything else is.
-    return sizes.crowded ? [] : [...this.ink, ...dialled].map((ink) => moved(ink, { x, y }))
+    return sizes.crowded ? [] : [...this.ink, ...dialled].map((ink) => translateOccupancy(ink, { x, y }))
   }
 
   /** What its disc does not say, where `ink` leaves room; returns where that is. `isDetailed`: on a ring, somebody has asked for it. */
   write(
-    { look, clock, x, y }: SceneNode,
-    layout: Layout,
+    { model: look, clock, x, y }: SceneNode,
+    layout: StageLayout,
     ink: readonly Occupancy[],
     isDetailed: boolean,
   ): Occupancy | undefined {
     const { sizes } = layout
-    const [place, room] = [layout.places.get(look.id), this.room?.text]
+    const [place, room] = [layout.positions.get(look.id), this.room?.text]
     if (!place || !room) return undefined
     const lines = linesOf(look, clock, sizes, sizes.crowded && !isDetailed)
     if (sizes.crowded) {
       const shown = lines
         .slice(0, room.lines)
-        .map(({ as, text }) => ({ as, text: fitted(text, sizes.small, room.width) }))
+        .map(({ kind: as, text }) => ({ kind: as, text: fitted(text, sizes.small, room.width) }))
       const there = { ...room, x: room.x + x - place.x, y: room.y + y - place.y }
-      this.words.draw(look, { lines: shown, room: there }, sizes, isDetailed)
+      this.words.draw(look, { lines: shown, slot: there }, sizes, isDetailed)
       return undefined
     }
-    const rim = (look.client ? sizes.client : sizes.radius) + RIM * sizes.unit
+    const rim = (look.client ? sizes.client : sizes.radius) + RIM_WIDTH * sizes.unit
     const above = Math.max(rim, ...this.ink.map(({ top }) => -top))
     const below = Math.max(rim, ...this.ink.map(({ bottom }) => bottom)) + 1
-    const about = roomForAbout(lines, { x, y, beside: rim, above, below }, ink, layout, textWidth)
+    const about = placeNodeCaption(lines, { x, y, beside: rim, above, below }, ink, layout, textWidth)
     this.words.draw(look, about, sizes, false)
-    return about && rectOfWords(about.room, sizes)
+    return about && getTextSlotRect(about.slot, sizes)
   }
 }
 
 const FINGER = 44
 
-function hitOf({ inward, stretch }: Berth, { radius }: Sizes) {
+function hitOf({ inward, arcLength: stretch }: RingSlot, { radius }: StageSizes) {
   const height = Math.max(radius * 2, FINGER)
   const width = Math.min(stretch, Math.max(height, radius * 2.4))
   const turn = (Math.atan2(inward.x, -inward.y) * 180) / Math.PI
@@ -292,16 +300,16 @@ class NodeWords {
     this.group.node.remove()
   }
 
-  draw(look: NodeModel, about: About | undefined, { small }: Sizes, isDetailed: boolean): void {
+  draw(look: NodeModel, about: NodeCaption | undefined, { small }: StageSizes, isDetailed: boolean): void {
     const lines = about?.lines ?? []
-    if (about) this.group.moveTo(about.room.x, about.room.y).set('text-anchor', about.room.anchor)
+    if (about) this.group.moveTo(about.slot.x, about.slot.y).set('text-anchor', about.slot.anchor)
     this.group.set('data-kind', look.kind).set('data-detailed', String(isDetailed))
-    this.group.set('data-risk', String(look.trouble === '' && look.standing !== ''))
+    this.group.set('data-risk', String(look.faultLabel === '' && look.storageWarning !== ''))
     while (this.lines.length < lines.length) this.lines.push(this.group.add('text', ''))
     for (const [i, text] of this.lines.entries()) {
       const line = lines[i]
       text.show(line !== undefined)
-      if (line) text.setAll({ class: line.as, y: rounded(small * (0.35 + LINE * i)) }).setText(line.text)
+      if (line) text.setAll({ class: line.kind, y: rounded(small * (0.35 + LINE_HEIGHT * i)) }).setText(line.text)
     }
   }
 }
@@ -310,27 +318,28 @@ class NodeWords {
 const LONGEST_LINE = 30
 
 /** What is written near a node, what would be missed most first. */
-function linesOf(look: NodeModel, clock: string, sizes: Sizes, isTiny: boolean): readonly Line[] {
+function linesOf(look: NodeModel, clock: string, sizes: StageSizes, isTiny: boolean): readonly CaptionLine[] {
   const { small } = sizes
   const texts = isTiny
     ? { aside: nameBeside(look, sizes) }
-    : { aside: aside(look, sizes), trouble: look.trouble || look.standing, clock }
+    : { aside: aside(look, sizes), trouble: look.faultLabel || look.storageWarning, clock }
   return Object.entries(texts).flatMap(([as, text]) =>
-    text === '' ? [] : { as, text: fitted(text, small, LONGEST_LINE * small) },
+    text === '' ? [] : { kind: as, text: fitted(text, small, LONGEST_LINE * small) },
   )
 }
 
-function aside(look: NodeModel, sizes: Sizes): string {
+function aside(look: NodeModel, sizes: StageSizes): string {
   if (sizes.crowded) return headline(look, sizes)
   const isInside = !look.client && labelSize(look.label, sizes) > 0
   // That it is down is worth as much as its name.
   if (!look.client && !isNamedInside(look.name, sizes))
-    return isInside || look.up === 'up' ? look.name : commas([look.name, look.label])
+    return isInside || look.up === 'up' ? look.name : joinWithCommas([look.name, look.label])
   if (isInside) return isTermInside(look, sizes) ? '' : look.term
   return [look.label, look.term].filter((word) => word !== '').join(', ')
 }
 
-const nameBeside = ({ client, name }: NodeModel, sizes: Sizes): string => (client || !hasNameInside(sizes) ? name : '')
+const nameBeside = ({ client, name }: NodeModel, sizes: StageSizes): string =>
+  client || !hasNameInside(sizes) ? name : ''
 
 const RADIUS = 10
 
@@ -347,7 +356,7 @@ class Differs {
       .setText('≠')
   }
 
-  draw(differs: boolean, client: boolean, { client: half, radius }: Sizes): void {
+  draw(differs: boolean, client: boolean, { client: half, radius }: StageSizes): void {
     const away = client ? half : radius * 0.78
     this.group.moveTo(-away, -away).show(differs)
   }

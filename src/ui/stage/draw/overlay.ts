@@ -1,10 +1,10 @@
 import type { Visual } from '../../../core/engine/visuals.ts'
 import type { CueFocus } from '../../../core/engine/scenario.ts'
 import type { Rect } from '../../../view-model/scene/layout/geometry.ts'
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import { LINE } from '../../../view-model/scene/layout/label-slots.ts'
-import type { Lying, Words } from '../../../view-model/scene/overlay.ts'
-import { pictureIn } from '../../../view-model/scene/overlay.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { LINE_HEIGHT } from '../../../view-model/scene/layout/label-slots.ts'
+import type { OverlayCollectionModel, OverlayText } from '../../../view-model/scene/overlay-layout.ts'
+import { layOutOverlay } from '../../../view-model/scene/overlay-layout.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { textWidth } from './text-measure.ts'
 import { laid, CollectionRenderer } from './collection.ts'
@@ -26,23 +26,23 @@ export class Picture {
     this.words = new Writing(this.figure)
   }
 
-  draw(marks: readonly Visual[], area: Rect | undefined, sizes: Sizes, eye: CueFocus | undefined): void {
+  draw(marks: readonly Visual[], area: Rect | undefined, sizes: StageSizes, eye: CueFocus | undefined): void {
     if (marks === this.marks && area === this.area && eye === this.eye) return
     this.eye = eye
     this.marks = marks
     this.area = area
-    const look = area && pictureIn(marks, area, sizes)
+    const look = area && layOutOverlay(marks, area, sizes)
     const isAside = (key: string) => String(eye !== undefined && !eye.marks?.includes(key))
-    this.figure.show(look !== undefined).set('aria-label', look?.says ?? '')
+    this.figure.show(look !== undefined).set('aria-label', look?.description ?? '')
     this.figure.set('data-back', isAside(marks.find(({ is }) => is === 'figure')?.key ?? ''))
-    this.words.write(look?.words ?? [])
-    for (const place of look?.places ?? []) {
+    this.words.write(look?.texts ?? [])
+    for (const place of look?.collections ?? []) {
       let drawing = this.places.get(place.key)
       if (!drawing) this.places.set(place.key, (drawing = new PlaceDrawing(this.layer)))
       drawing.draw(place, sizes)
       drawing.group.set('data-back', isAside(place.key))
     }
-    for (const [key, drawing] of this.places) if (!look?.places.some((place) => place.key === key)) drawing.hide()
+    for (const [key, drawing] of this.places) if (!look?.collections.some((place) => place.key === key)) drawing.hide()
   }
 }
 
@@ -61,7 +61,7 @@ class PlaceDrawing {
     this.group.show(false)
   }
 
-  draw({ key, x, y, says, shapes, lines, words }: Lying, sizes: Sizes): void {
+  draw({ key, x, y, description: says, shapes, lines, texts: words }: OverlayCollectionModel, sizes: StageSizes): void {
     const { small, cellHeight } = sizes
     this.group.show(true).moveTo(x, y).set('aria-label', says)
     while (this.shapes.length < shapes.length) {
@@ -88,7 +88,7 @@ class PlaceDrawing {
         width: Infinity,
         depth: cellHeight,
       } as const
-      if (bundles) row.draw(laid({ key, as: 'row', name: says, bundles }, room, 1, sizes), sizes)
+      if (bundles) row.draw(laid({ key, as: 'row', name: says, groups: bundles }, room, 1, sizes), sizes)
       else row.hide()
     }
     this.words.write(words)
@@ -104,7 +104,7 @@ class Writing {
     this.layer = layer
   }
 
-  write(words: readonly Words[]): void {
+  write(words: readonly OverlayText[]): void {
     const lines = words.flatMap((one) => {
       const { text, width, size } = one
       return wrapped(text, (line) => textWidth(line, size) < width, 3).map((line, i) => ({ one, line, i }))
@@ -117,7 +117,7 @@ class Writing {
       const { as, x, y, size, anchor } = found.one
       text.setAll({
         x: rounded(x),
-        y: rounded(y + size * (0.35 + LINE * found.i)),
+        y: rounded(y + size * (0.35 + LINE_HEIGHT * found.i)),
         'font-size': rounded(size),
       })
       text.set('text-anchor', anchor).set('data-as', as).setText(found.line)

@@ -1,8 +1,8 @@
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import type { Way } from '../../../view-model/scene/link-geometry.ts'
-import type { PacketModel } from '../../../view-model/scene/packets.ts'
-import type { Labelled } from '../../../view-model/scene/labels.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { LinkPath } from '../../../view-model/scene/link-geometry.ts'
+import type { PacketModel } from '../../../view-model/scene/packet-model.ts'
+import type { LabeledPacket } from '../../../view-model/scene/packet-labels.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { pause } from './glyphs.ts'
 import { partOf, type Motion } from './motion.ts'
@@ -28,13 +28,18 @@ export class Packets {
   }
 
   /** `isFalling`: was it lost on its way just now? */
-  draw(packets: readonly Labelled[], sizes: Sizes, numbered: boolean, isFalling: (key: string) => boolean): void {
+  draw(
+    packets: readonly LabeledPacket[],
+    sizes: StageSizes,
+    numbered: boolean,
+    isFalling: (key: string) => boolean,
+  ): void {
     this.frame++
     for (const packet of packets) {
-      let drawing = this.inUse.get(packet.look.key)
+      let drawing = this.inUse.get(packet.model.key)
       if (!drawing) {
-        drawing = this.takeSpare(packet.look) ?? new PacketDrawing(this.layer, this.motion())
-        this.inUse.set(packet.look.key, drawing)
+        drawing = this.takeSpare(packet.model) ?? new PacketDrawing(this.layer, this.motion())
+        this.inUse.set(packet.model.key, drawing)
       }
       drawing.frame = this.frame
       drawing.draw(packet, sizes, numbered)
@@ -103,7 +108,7 @@ export class PacketDrawing {
   private readonly text: SvgNode<'text'>
   private readonly hold: SvgNode<'path'>
   private readonly number: SvgNode<'text'>
-  private sizes: Sizes | undefined
+  private sizes: StageSizes | undefined
   shape = { width: 0, height: 0 }
   private readonly motion: Motion
 
@@ -151,8 +156,18 @@ export class PacketDrawing {
     )
   }
 
-  draw(packet: Labelled, sizes: Sizes, numbered: boolean): void {
-    const { look, way, x, y, text, beside, half, isBack, isUnder = false } = packet
+  draw(packet: LabeledPacket, sizes: StageSizes, numbered: boolean): void {
+    const {
+      model: look,
+      path: way,
+      x,
+      y,
+      text,
+      labelOffset: beside,
+      halfSize: half,
+      isDimmed: isBack,
+      isUnderLabel: isUnder = false,
+    } = packet
     this.place = { x, y }
     this.group.moveTo(x + this.led.x, y + this.led.y).set('data-back', String(isBack))
     if (look !== this.look || sizes !== this.sizes || half.x * 2 !== this.shape.width) this.dress(packet, sizes)
@@ -168,7 +183,7 @@ export class PacketDrawing {
   }
 
   /** The tail lies behind it, on its link, and no longer than it has come. */
-  private trail({ start }: Way, x: number, y: number): void {
+  private trail({ start }: LinkPath, x: number, y: number): void {
     const { look, sizes } = this
     const [dx, dy] = [start.x - x, start.y - y]
     const come = Math.hypot(dx, dy)
@@ -180,8 +195,8 @@ export class PacketDrawing {
     this.tail.setAll({ x2: Math.round(ux * length), y2: Math.round(uy * length) })
   }
 
-  private dress({ look, half, beside }: Labelled, sizes: Sizes): void {
-    if (look.key !== this.look?.key) standsFor(this.group.node, { kind: 'message', birth: look.birth })
+  private dress({ model: look, halfSize: half, labelOffset: beside }: LabeledPacket, sizes: StageSizes): void {
+    if (look.key !== this.look?.key) standsFor(this.group.node, { kind: 'message', birth: look.messageId })
     this.look = look
     this.sizes = sizes
     const [width, height] = [half.x * 2, half.y * 2]
@@ -199,7 +214,7 @@ export class PacketDrawing {
       y: -height / 2,
       width,
       height,
-      rx: look.isLaden ? Math.min(6, height * 0.2) : height / 2,
+      rx: look.carriesItems ? Math.min(6, height * 0.2) : height / 2,
     })
     const target = sizes.crowded ? DOT_TARGET : TARGET
     const reach = { width: Math.max(width, target), height: Math.max(height, target) }

@@ -1,7 +1,7 @@
 import { select } from 'd3-selection'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import type { WordRoom } from '../../../view-model/scene/layout/label-slots.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import type { TextSlot } from '../../../view-model/scene/layout/label-slots.ts'
 import { ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { partOf, type Motion } from './motion.ts'
@@ -48,8 +48,8 @@ export class PartitionLayer {
   }
 
   /** Opens the cracks of a layout that has some, and closes those that were there before one that has none. */
-  lay(layout: Layout, atOnce: boolean): void {
-    const isParted = layout.grounds.length > 0
+  lay(layout: StageLayout, atOnce: boolean): void {
+    const isParted = layout.areas.length > 0
     this.isRunning = false
     this.motion.stop()
     if (isParted) this.set(layout)
@@ -68,12 +68,12 @@ export class PartitionLayer {
   }
 
   /** Since when. */
-  say(cutText: string, room: WordRoom | undefined): void {
+  say(cutText: string, room: TextSlot | undefined): void {
     this.since.show(cutText !== '' && room !== undefined)
     if (room) this.since.setAll({ x: rounded(room.x), y: rounded(room.y), 'text-anchor': room.anchor }).setText(cutText)
   }
 
-  private set({ grounds, faults, sizes }: Layout): void {
+  private set({ areas: grounds, cracks: faults, sizes }: StageLayout): void {
     while (this.grounds.length < grounds.length) {
       this.grounds.push({ tint: this.sides.add('path', 'tint'), hatch: this.sides.add('path', 'hatch') })
     }

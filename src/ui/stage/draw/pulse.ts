@@ -1,4 +1,4 @@
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { partOf, type Motion } from './motion.ts'
 
@@ -19,7 +19,7 @@ export class Pulse {
   }
 
   /** `reach`: from the node's middle to its rim. */
-  beat(reach: number, isRound: boolean, { unit }: Sizes): void {
+  beat(reach: number, isRound: boolean, { unit }: StageSizes): void {
     const now = this.motion.now()
     const isStream = now - this.beatAt < STREAM_MS
     this.beatAt = now

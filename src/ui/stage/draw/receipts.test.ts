@@ -3,20 +3,26 @@ import { endangeredAt } from '../../state/at-risk-writes.ts'
 import { protocol } from '../../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../../content/scenarios/e3-write-concern.ts'
 import { Run } from '../../../runtime/run.ts'
-import { receiptsOf } from '../../../view-model/scene/receipts.ts'
+import { buildReceipts } from '../../../view-model/scene/receipts.ts'
 
 const run = Run.create(scenario, protocol)
 const receiptsAt = (ms: number) => {
   run.timeline.advanceTo(ms * 1000)
   const moment = run.timeline.momentAt(ms * 1000)
   const { operations } = run.timeline.worldAt(moment)
-  return receiptsOf(operations, endangeredAt(run, moment), run.timeline.trace, run.plan)
+  return buildReceipts(operations, endangeredAt(run, moment), run.timeline.trace, run.plan)
 }
 
 test('a client holds what it was told OK and cannot rely on, and by whom; what is lost is torn', () => {
   expect(receiptsAt(5000)).toEqual([])
-  expect(receiptsAt(5700)).toMatchObject([{ client: 'c1', said: ['OK, said S1', 'OK'], isTorn: false }])
+  expect(receiptsAt(5700)).toMatchObject([{ client: 'c1', ackTexts: ['OK, said S1', 'OK'], isLost: false }])
   expect(receiptsAt(9000)).toMatchObject([
-    { client: 'c1', what: ['x = 52–61', '10 entries'], said: ['OK, said S1', 'OK'], count: 10, isTorn: true },
+    {
+      client: 'c1',
+      requestTexts: ['x = 52–61', '10 entries'],
+      ackTexts: ['OK, said S1', 'OK'],
+      count: 10,
+      isLost: true,
+    },
   ])
 })

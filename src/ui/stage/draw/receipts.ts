@@ -1,11 +1,11 @@
 import { line } from 'd3-shape'
 import type { Point, Rect } from '../../../view-model/scene/layout/geometry.ts'
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { Receipt } from '../../../view-model/scene/receipts.ts'
-import { heldIn, type Held } from '../../../view-model/scene/receipt-placement.ts'
+import { placeReceipts, type ReceiptRects } from '../../../view-model/scene/receipt-placement.ts'
 import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import { reachOf } from '../../../view-model/scene/layout/receipt-slots.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import { getReceiptExtent } from '../../../view-model/scene/layout/receipt-slots.ts'
 import type { Scene } from '../../../view-model/scene/scene.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { textWidth } from './text-measure.ts'
@@ -24,7 +24,7 @@ const wideOf = (count: number, small: number): number => (count > 1 ? textWidth(
 export class Receipts {
   private readonly layer: SvgNode
   /** They stay until the next step of the run, or until nodes have come to rest. */
-  private last: (Pick<Scene, 'receipts'> & { layout: Layout; isSettled: boolean; held: Held }) | undefined
+  private last: (Pick<Scene, 'receipts'> & { layout: StageLayout; isSettled: boolean; held: ReceiptRects }) | undefined
   private readonly cards = new Map<string, Card>()
   private readonly motion: () => Motion
 
@@ -34,12 +34,12 @@ export class Receipts {
   }
 
   /** Where `ink` leaves room. Returns what they cover. */
-  draw({ receipts, nodes }: Scene, ink: readonly Occupancy[], layout: Layout): readonly Occupancy[] {
+  draw({ receipts, nodes }: Scene, ink: readonly Occupancy[], layout: StageLayout): readonly Occupancy[] {
     const { sizes } = layout
     if (receipts !== this.last?.receipts || layout !== this.last.layout || !this.last.isSettled) {
-      const looks = nodes.map(({ look }) => look)
-      const isSettled = nodes.every(({ look, y }) => layout.places.get(look.id)?.y === y)
-      this.last = { receipts, layout, isSettled, held: heldIn(receipts, looks, ink, layout) }
+      const looks = nodes.map(({ model: look }) => look)
+      const isSettled = nodes.every(({ model: look, y }) => layout.positions.get(look.id)?.y === y)
+      this.last = { receipts, layout, isSettled, held: placeReceipts(receipts, looks, ink, layout) }
     }
     const { held } = this.last
     for (const receipt of receipts) {
@@ -48,9 +48,9 @@ export class Receipts {
     }
     for (const [client, card] of this.cards) {
       const receipt = receipts.find((each) => each.client === client)
-      card.draw(receipt, held.get(client), layout.places.get(client), sizes)
+      card.draw(receipt, held.get(client), layout.positions.get(client), sizes)
     }
-    return [...held].flatMap(([of, room]) => [{ ...room, is: 'receipt', of }, reachOf(room, sizes)])
+    return [...held].flatMap(([of, room]) => [{ ...room, kind: 'receipt', nodeId: of }, getReceiptExtent(room, sizes)])
   }
 }
 
@@ -83,7 +83,7 @@ class Card {
     this.motion = motion
   }
 
-  draw(receipt: Receipt | undefined, room: Rect | undefined, owner: Point | undefined, sizes: Sizes): void {
+  draw(receipt: Receipt | undefined, room: Rect | undefined, owner: Point | undefined, sizes: StageSizes): void {
     const { small } = sizes
     const given = [receipt, room?.left, room?.top, room?.right, owner, small]
     if (given.every((each, i) => each === this.drawn[i])) return
@@ -99,29 +99,34 @@ class Card {
     this.middle = { x: width * 0.9, y: height / 2 }
     const tear = TEAR.map((share, i): [number, number] => [share * width, (height * i) / (TEAR.length - 1)])
     const outline = line()
-    const edge = receipt.isTorn
+    const edge = receipt.isLost
       ? tear
       : ([
           [width, 0],
           [width, height],
         ] as [number, number][])
     this.paper.set('d', `${outline([[0, 0], ...edge, [0, height]])}Z`)
-    this.rest.show(receipt.isTorn).set('d', `${outline([[width, 0], ...tear, [width, height]])}Z`)
-    const inner = width * (receipt.isTorn ? Math.min(...TEAR) : 1) - small * 0.8
+    this.rest.show(receipt.isLost).set('d', `${outline([[width, 0], ...tear, [width, height]])}Z`)
+    const inner = width * (receipt.isLost ? Math.min(...TEAR) : 1) - small * 0.8
     // A slip has room for what was said, and no more.
     const isSlip = height < small * 2
-    this.write(isSlip ? { ...receipt, what: [], count: 1 } : receipt, inner, width, small)
-    if (!receipt.isTorn) {
+    this.write(isSlip ? { ...receipt, requestTexts: [], count: 1 } : receipt, inner, width, small)
+    if (!receipt.isLost) {
       this.motion.stop()
       this.apart(0, small)
     } else if (this.wasWhole)
       this.motion.run(ANIMATION_MS.tear, (ageMs) => this.apart(partOf(ageMs, 0, ANIMATION_MS.tear), small))
     else if (!this.motion.isRunning) this.apart(1, small)
-    this.wasWhole = !receipt.isTorn
+    this.wasWhole = !receipt.isLost
   }
 
   /** Nothing is cut off: it goes on in a second line, or is said in fewer words. */
-  private write({ what, said, count }: Receipt, inner: number, width: number, small: number): void {
+  private write(
+    { requestTexts: what, ackTexts: said, count }: Receipt,
+    inner: number,
+    width: number,
+    small: number,
+  ): void {
     // The upper one of two lines runs beside the number.
     const beside = Math.min(inner, width - wideOf(count, small) - small * 0.7)
     const fits = (words: string, of: 1 | 2) => textWidth(words, small, 'mono') <= (of === 1 ? inner : beside)

@@ -1,7 +1,7 @@
 import type { CueFocus } from '../../../core/engine/scenario.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import type { RegionName } from '../../../view-model/scene/layout/region-names.ts'
-import { isBack } from '../../../view-model/scene/scene.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import type { RegionLabel } from '../../../view-model/scene/layout/region-labels.ts'
+import { isOutOfFocus } from '../../../view-model/scene/scene.ts'
 import { standsFor } from '../input/hit-test.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { fitted } from './text-measure.ts'
@@ -15,13 +15,13 @@ export class Regions {
     readonly hit: SvgNode<'rect'>
     readonly text: SvgNode<'text'>
   }[] = []
-  private regions: readonly RegionName[] = []
+  private regions: readonly RegionLabel[] = []
 
   constructor(layer: SvgNode) {
     this.layer = layer
   }
 
-  draw({ regions, sizes: { small } }: Layout, eye?: CueFocus): void {
+  draw({ regionLabels: regions, sizes: { small } }: StageLayout, eye?: CueFocus): void {
     this.regions = regions
     while (this.drawn.length < regions.length) {
       const group = this.layer.add('g', 'thing region').setAll({ role: 'button', tabindex: -1 })
@@ -36,7 +36,7 @@ export class Regions {
       standsFor(group.node, { kind: 'region', name, nodes })
       group.setAll({
         'aria-label': pressedText(group, 'region', name),
-        'data-back': String(isBack(eye, ...nodes)),
+        'data-back': String(isOutOfFocus(eye, ...nodes)),
       })
       hit.setAll({
         x: rounded(left),

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { between } from '../../../view-model/scene/layout/geometry.ts'
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import type { LinkModel } from '../../../view-model/scene/links.ts'
-import type { Places } from '../../../view-model/scene/link-geometry.ts'
+import { lerpPoint } from '../../../view-model/scene/layout/geometry.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { LinkModel } from '../../../view-model/scene/link-model.ts'
+import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { textWidth } from './text-measure.ts'
 import { strings } from './strings.ts'
@@ -17,7 +17,12 @@ export class RequestCounter {
   }
 
   /** `asked`: who has asked something since the last drawing, as often as they did; undefined: the run does not hurry. */
-  draw(asked: readonly NodeId[] | undefined, links: readonly LinkModel[], places: Places, sizes: Sizes): void {
+  draw(
+    asked: readonly NodeId[] | undefined,
+    links: readonly LinkModel[],
+    places: NodePositions,
+    sizes: StageSizes,
+  ): void {
     if (!asked) {
       for (const label of this.labels.values()) label.close()
       return
@@ -30,7 +35,7 @@ export class RequestCounter {
       )
       const [from, to] = [places.get(link?.a ?? ''), places.get(link?.b ?? '')]
       label.count += asked.filter((id) => id === client).length
-      if (from && to) label.draw(between(from, to, 0.5), sizes)
+      if (from && to) label.draw(lerpPoint(from, to, 0.5), sizes)
     }
   }
 }
@@ -53,7 +58,7 @@ class Label {
     this.group.show(false)
   }
 
-  draw({ x, y }: { readonly x: number; readonly y: number }, { pill }: Sizes): void {
+  draw({ x, y }: { readonly x: number; readonly y: number }, { pill }: StageSizes): void {
     const words = strings.times({ count: this.count })
     const [width, height] = [textWidth(words, pill) + pill * 1.6, pill * 1.9]
     this.group.show(this.count > 1).moveTo(x, y)

@@ -1,8 +1,8 @@
-import { TEXT, type Box } from '../../../view-model/scene/layout/sizes.ts'
+import { LABEL_FONT_PX, type StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { forgetWidths } from './text-measure.ts'
 
 /** The stage's size now, and that of its type; undefined while it has none. */
-function boxOf(svg: SVGSVGElement): Box | undefined {
+function boxOf(svg: SVGSVGElement): StageBox | undefined {
   const { width, height } = svg.getBoundingClientRect()
   if (width === 0 || height === 0) return undefined
   const style = getComputedStyle(svg)
@@ -14,12 +14,12 @@ function boxOf(svg: SVGSVGElement): Box | undefined {
   // In a hall the last row reads it, however many pixels the wall has.
   const share = Number(style.getPropertyValue('--stage-type-share')) || 0
   const leastScale = type * larger
-  const scale = Math.max(leastScale, (innerHeight * share) / TEXT)
-  return { width: width - taken * larger, height, scale, leastScale }
+  const scale = Math.max(leastScale, (innerHeight * share) / LABEL_FONT_PX)
+  return { width: width - taken * larger, height, scale, minScale: leastScale }
 }
 
 /** Tells of the element's size: at once, whenever it has another one, and when letters have come that are wider. */
-export function watchSize(svg: SVGSVGElement, resize: (box: Box) => void) {
+export function watchSize(svg: SVGSVGElement, resize: (box: StageBox) => void) {
   let known = ''
   const measure = () => {
     const box = boxOf(svg)

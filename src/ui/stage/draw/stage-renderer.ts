@@ -1,14 +1,20 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { MessageId } from '../../../core/engine/trace.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { Layout } from '../../../view-model/scene/layout/layout.ts'
-import { birthKey } from '../../../view-model/scene/packets.ts'
-import { labelled, signed } from '../../../view-model/scene/labels.ts'
-import { discAt, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
-import { rectOfWords } from '../../../view-model/scene/layout/slots.ts'
-import type { Box, Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import { sceneOf, type Gaze, type Scene, type SceneNode, type ScenePacket } from '../../../view-model/scene/scene.ts'
-import { coveredIn } from '../../../view-model/scene/visibility.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import { messageIdToKey } from '../../../view-model/scene/packet-model.ts'
+import { placePacketLabels, placeUndeliveredMarkers } from '../../../view-model/scene/packet-labels.ts'
+import { discOccupancy, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import { getTextSlotRect } from '../../../view-model/scene/layout/node-slots.ts'
+import type { StageBox, StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import {
+  buildScene,
+  type StageFocus,
+  type Scene,
+  type SceneNode,
+  type ScenePacket,
+} from '../../../view-model/scene/scene.ts'
+import { getCoveredNodes } from '../../../view-model/scene/visibility.ts'
 import { Arrangement } from './arrangement.ts'
 import { SvgNode } from './svg-node.ts'
 import { PartitionLayer } from './partition.ts'
@@ -32,7 +38,7 @@ import { Pointing } from '../input/highlight.ts'
 /** Is drawn where `ink` leaves room, and returns what it covers. */
 type Later = (
   nodes: readonly SceneNode[],
-  layout: Layout,
+  layout: StageLayout,
   ink: readonly Occupancy[],
   shown: Shown,
 ) => readonly Occupancy[]
@@ -74,9 +80,9 @@ export class StageRenderer {
   private shown: Shown | undefined
   /** From one frame to the next, while the run plays. */
   private stride: Micros = 0
-  private spoken: Gaze | undefined
-  private pointed: Gaze | undefined
-  private sizes: Sizes | undefined
+  private spoken: StageFocus | undefined
+  private pointed: StageFocus | undefined
+  private sizes: StageSizes | undefined
   private readonly later: Later[] = []
 
   /** `isStill`: do people ask for less motion? `clock`: the page's unless another one is given. */
@@ -126,7 +132,7 @@ export class StageRenderer {
     this.pointing = new Pointing({ nodes, packets, links, regions: named }, new Handle(overlay), this.arrangement)
     this.fault.onThrough = () => this.paint()
     // The keyboard's focus goes where the message went.
-    packets.onEnd = ({ birth }) => nodes.elementOf(birth.to)?.focus()
+    packets.onEnd = ({ messageId: birth }) => nodes.elementOf(birth.to)?.focus()
   }
 
   dispose(): void {
@@ -134,13 +140,13 @@ export class StageRenderer {
   }
 
   /** Another size of the box or of its type. */
-  resize(box: Box): void {
+  resize(box: StageBox): void {
     this.arrangement.resize(box)
     if (this.shown) this.draw(this.shown)
   }
 
   draw(given: Shown): void {
-    const shown = { ...given, hidden: coveredIn(given.plan) ?? given.hidden }
+    const shown = { ...given, hidden: getCoveredNodes(given.plan) ?? given.hidden }
     const news = diffFrames(shown, this.shown)
     this.shown = shown
     this.stride = news.stride
@@ -150,18 +156,18 @@ export class StageRenderer {
 
   /** A hand holds a message so far from its place; undefined: it lets go. */
   leads(birth: MessageId, by: Point | undefined): void {
-    this.packets.get(birthKey(birth))?.lead(by)
+    this.packets.get(messageIdToKey(birth))?.lead(by)
   }
 
   /** A hand throws a message off its line, from so far away, so many pixels a millisecond. */
   throws(birth: MessageId, from: Point, { x, y }: Point): void {
     // As fast as the eye can follow.
     const share = Math.min(1, MOST_SPEED / Math.hypot(x, y))
-    this.packets.thrown = { key: birthKey(birth), from, speed: { x: x * share, y: y * share } }
+    this.packets.thrown = { key: messageIdToKey(birth), from, speed: { x: x * share, y: y * share } }
   }
 
   /** Everything else fades. */
-  speakOf(eye: Gaze | undefined): void {
+  speakOf(eye: StageFocus | undefined): void {
     if (JSON.stringify(eye) === JSON.stringify(this.spoken)) return
     this.spoken = eye
     this.paint()
@@ -174,7 +180,7 @@ export class StageRenderer {
     this.paint()
   }
 
-  private get eye(): Gaze | undefined {
+  private get eye(): StageFocus | undefined {
     return this.pointed ?? this.spoken
   }
 
@@ -191,17 +197,17 @@ export class StageRenderer {
     if (!shown || !layout) return
     const { sizes } = layout
     if (sizes !== this.sizes) this.dress(sizes)
-    const scene = sceneOf({ ...shown, eye: this.eye, layout, places, motion: !this.isStill() })
-    const { cutText, cutRoom } = scene
+    const scene = buildScene({ ...shown, focus: this.eye, layout, positions: places, motion: !this.isStill() })
+    const { partitionLabel: cutText, partitionLabelSlot: cutRoom } = scene
     const ink = [
       ...this.nodes.draw(scene.nodes, layout, news, [
-        ...layout.regions.map(({ rect }) => rect),
-        ...(cutRoom && cutText ? [rectOfWords(cutRoom, sizes)] : []),
-        ...scene.ties.flatMap(({ dots }) => dots.map((dot) => discAt(dot, 6 * sizes.unit))),
+        ...layout.regionLabels.map(({ rect }) => rect),
+        ...(cutRoom && cutText ? [getTextSlotRect(cutRoom, sizes)] : []),
+        ...scene.groups.flatMap(({ dots }) => dots.map((dot) => discOccupancy(dot, 6 * sizes.unit))),
       ]),
     ]
     this.blows?.draw(scene, shown, this.arrangement, news?.isLive ?? false)
-    this.ties.draw(scene.ties, sizes.unit)
+    this.ties.draw(scene.groups, sizes.unit)
     this.regions.draw(layout, this.eye)
     this.picture.draw(shown.picture ?? [], this.arrangement.picture, sizes, this.eye)
     ink.push(...this.receipts.draw(scene, ink, layout))
@@ -213,20 +219,20 @@ export class StageRenderer {
     this.pointing.placeHandle()
   }
 
-  private drawTraffic(scene: Scene, layout: Layout, standing: readonly Occupancy[], news?: FrameDiff): void {
+  private drawTraffic(scene: Scene, layout: StageLayout, standing: readonly Occupancy[], news?: FrameDiff): void {
     const { sizes } = layout
-    const isFalling = (key: string) => (news?.isLive ?? false) && scene.ends.some((end) => end.key === key)
-    const isSeen = ({ look }: ScenePacket) => look.arrivesAt - look.sentAt >= LEAST_FRAMES * this.stride
-    const { ends, ink } = signed(scene.ends, standing, layout, textWidth)
-    const packets = labelled(scene.packets.filter(isSeen), ink, layout, textWidth, !this.shown?.isPlaying)
+    const isFalling = (key: string) => (news?.isLive ?? false) && scene.markers.some((end) => end.key === key)
+    const isSeen = ({ model: look }: ScenePacket) => look.arrivesAt - look.sentAt >= LEAST_FRAMES * this.stride
+    const { markers: ends, occupied: ink } = placeUndeliveredMarkers(scene.markers, standing, layout, textWidth)
+    const packets = placePacketLabels(scene.packets.filter(isSeen), ink, layout, textWidth, !this.shown?.isPlaying)
     this.packets.draw(packets, sizes, this.isStill(), isFalling)
     if (news) this.tally.draw(news.isHurried ? news.asked : undefined, scene.links, this.arrangement.places, sizes)
     this.ends.draw(ends, sizes)
-    this.fault.say(scene.cutText, scene.cutRoom)
+    this.fault.say(scene.partitionLabel, scene.partitionLabelSlot)
   }
 
   /** What the style sheet needs to know: strokes grow with the discs. */
-  private dress(sizes: Sizes): void {
+  private dress(sizes: StageSizes): void {
     this.sizes = sizes
     this.svg.style.setProperty('--u', String(sizes.unit))
     this.svg.style.setProperty('--small', `${sizes.small}px`)

@@ -1,5 +1,5 @@
-import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import { signScale, type Signed } from '../../../view-model/scene/labels.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { getMarkerScale, type PlacedMarker } from '../../../view-model/scene/packet-labels.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { endings } from './glyphs.ts'
 
@@ -12,7 +12,7 @@ export class Ends {
     this.layer = layer
   }
 
-  draw(ends: readonly Signed[], sizes: Sizes): void {
+  draw(ends: readonly PlacedMarker[], sizes: StageSizes): void {
     while (this.drawings.length < ends.length) this.drawings.push(new EndDrawing(this.layer))
     for (const [i, drawing] of this.drawings.entries()) drawing.draw(ends[i], sizes)
   }
@@ -33,15 +33,17 @@ class EndDrawing {
     this.text = this.group.add('text', 'word')
   }
 
-  draw(end: Signed | undefined, sizes: Sizes): void {
+  draw(end: PlacedMarker | undefined, sizes: StageSizes): void {
     this.group.show(end !== undefined)
     if (!end) return
-    this.group.moveTo(end.x, end.y).setAll({ 'aria-label': end.title, 'data-why': end.why })
-    this.group.set('opacity', Math.round(end.strength * 20) / 20)
-    const { outline, sign } = endings[end.why]
-    this.sign.set('transform', `scale(${rounded(signScale(sizes))})`)
+    this.group.moveTo(end.x, end.y).setAll({ 'aria-label': end.title, 'data-why': end.reason })
+    this.group.set('opacity', Math.round(end.opacity * 20) / 20)
+    const { outline, sign } = endings[end.reason]
+    this.sign.set('transform', `scale(${rounded(getMarkerScale(sizes))})`)
     this.outline.set('d', outline)
     this.stroke.set('d', sign)
-    this.text.setAll({ x: rounded(end.beside.x), y: rounded(end.beside.y + sizes.small * 0.35) }).setText(end.text)
+    this.text
+      .setAll({ x: rounded(end.labelOffset.x), y: rounded(end.labelOffset.y + sizes.small * 0.35) })
+      .setText(end.text)
   }
 }

@@ -1,5 +1,5 @@
-import { between, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import { birthKey } from '../../../view-model/scene/packets.ts'
+import { lerpPoint, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import { messageIdToKey } from '../../../view-model/scene/packet-model.ts'
 import type { Selection } from '../../state/ui-store.ts'
 import type { Target } from '../../state/target.ts'
 import type { Arrangement } from '../draw/arrangement.ts'
@@ -96,19 +96,19 @@ export class Pointing {
     switch (target.kind) {
       case 'node': {
         const place = places.get(target.id)
-        const berth = layout.berths?.get(target.id)
+        const berth = layout.ringSlots?.get(target.id)
         if (place && berth) return placeOfHandle(place, berth, layout.sizes)
         const away = layout.sizes.radius * 0.72 + 9 * layout.sizes.unit
         return place && { x: place.x + away, y: place.y + away }
       }
       case 'message': {
-        const packet = this.things.packets.get(birthKey(target.birth))
+        const packet = this.things.packets.get(messageIdToKey(target.birth))
         if (!packet?.look) return undefined
         return { x: packet.place.x + packet.shape.width / 2 + 18, y: packet.place.y }
       }
       case 'link': {
         const link = this.things.links.get(target.from, target.to)
-        return link && between(link.a, link.b, 0.62)
+        return link && lerpPoint(link.a, link.b, 0.62)
       }
       // It opens its menu itself.
       case 'region':
@@ -122,7 +122,7 @@ export class Pointing {
       case 'node':
         return nodes.nameOf(target.id)
       case 'message':
-        return packets.get(birthKey(target.birth))?.look?.name
+        return packets.get(messageIdToKey(target.birth))?.look?.name
       case 'link':
         return links.get(target.from, target.to)?.look.name
       case 'region':
@@ -136,7 +136,7 @@ export class Pointing {
       case 'node':
         return nodes.elementOf(target.id)
       case 'message':
-        return packets.get(birthKey(target.birth))?.element
+        return packets.get(messageIdToKey(target.birth))?.element
       case 'link':
         return links.get(target.from, target.to)?.element
     }

@@ -1,21 +1,21 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { PartitionPath } from '../../../core/engine/interventions.ts'
-import { areParted } from '../../../view-model/scene/links.ts'
-import { link, node, world } from '../../../view-model/scene/testing/stage.ts'
+import { arePartitioned } from '../../../view-model/scene/link-model.ts'
+import { stubLink, stubNode, stubWorld } from '../../../view-model/scene/testing/world-builders.ts'
 import { healing, partingLine, regionLine, separating, toggleLine } from './intervention-builders.ts'
 
-const nodes = ['n1', 'n2', 'n3', 'c1'].map((id) => node(id))
+const nodes = ['n1', 'n2', 'n3', 'c1'].map((id) => stubNode(id))
 
 test('a region is cut off from all others, and who was apart from each other stays so', () => {
-  expect(regionLine(['n1', 'c1'], world(nodes))).toEqual({
+  expect(regionLine(['n1', 'c1'], stubWorld(nodes))).toEqual({
     do: 'partition',
     sides: [
       ['n1', 'c1'],
       ['n2', 'n3'],
     ],
   })
-  const cut = world(nodes, {
+  const cut = stubWorld(nodes, {
     sides: [
       ['n1', 'c1'],
       ['n2', 'n3'],
@@ -30,20 +30,20 @@ test('a stroke parts the servers where it was drawn; among those who are apart a
     [40, 100],
   ]
   const apart = { do: 'partition', sides: [['n1'], ['n2', 'n3', 'c1']] }
-  expect(partingLine(['n1'], along, world(nodes))).toEqual({ ...apart, along })
-  const three = partingLine(['n1'], along, world(nodes, { sides: [['n2'], ['n1', 'n3', 'c1']] }))
+  expect(partingLine(['n1'], along, stubWorld(nodes))).toEqual({ ...apart, along })
+  const three = partingLine(['n1'], along, stubWorld(nodes, { sides: [['n2'], ['n1', 'n3', 'c1']] }))
   expect(three).toEqual({ do: 'partition', sides: [['n1'], ['n2'], ['n3', 'c1']] })
 })
 
 test('one that is cut off is healed; one that somebody still reaches is not cut off yet', () => {
-  const cut = world(nodes, {
+  const cut = stubWorld(nodes, {
     sides: [
       ['c1', 'n1'],
       ['n2', 'n3'],
     ],
   })
   expect(regionLine(['n1', 'c1'], cut)).toEqual({ do: 'heal' })
-  const reached = world(nodes, { sides: [['n1'], ['n2', 'n3']] })
+  const reached = stubWorld(nodes, { sides: [['n1'], ['n2', 'n3']] })
   expect(regionLine(['n1'], reached)).toMatchObject({ do: 'partition' })
 })
 
@@ -52,14 +52,14 @@ test('links are healed one by one, a partition as a whole', () => {
     ['n1', 'n2'],
     ['n1', 'n3'],
   ] as const
-  expect(healing(links, world(nodes))).toEqual([
+  expect(healing(links, stubWorld(nodes))).toEqual([
     { do: 'heal', from: 'n1', to: 'n2' },
     { do: 'heal', from: 'n1', to: 'n3' },
   ])
   expect(
     healing(
       links,
-      world(nodes, {
+      stubWorld(nodes, {
         sides: [
           ['n1', 'n2'],
           ['n3', 'c1'],
@@ -70,12 +70,12 @@ test('links are healed one by one, a partition as a whole', () => {
 })
 
 test('healing a partition by a link or a region keeps the faults of other links', () => {
-  const split = world(nodes, {
+  const split = stubWorld(nodes, {
     sides: [
       ['n1', 'c1'],
       ['n2', 'n3'],
     ],
-    links: [link('n2', 'n3', { slowUs: 1000 })],
+    links: [stubLink('n2', 'n3', { slowUs: 1000 })],
   })
   const heal = { do: 'heal', partitionOnly: true }
   expect(toggleLine('n1', 'n2', split)).toEqual(heal)
@@ -83,7 +83,7 @@ test('healing a partition by a link or a region keeps the faults of other links'
 })
 
 test('with three sides, a gesture reconnects only the sides that it touches', () => {
-  const split = world(nodes, { sides: [['n1', 'c1'], ['n2'], ['n3']] })
+  const split = stubWorld(nodes, { sides: [['n1', 'c1'], ['n2'], ['n3']] })
   expect(toggleLine('n2', 'n3', split)).toEqual({
     do: 'partition',
     sides: [
@@ -101,12 +101,12 @@ test('a new partition never reconnects two nodes', () => {
   fc.assert(
     fc.property(anySides, fc.subarray(ids, { minLength: 1, maxLength: 3 }), (sideOf, group) => {
       const sides = [0, 1, 2].map((side) => ids.filter((_, i) => sideOf[i] === side))
-      const line = separating(group, world(nodes, { sides }))
+      const line = separating(group, stubWorld(nodes, { sides }))
       if (line.do !== 'partition') throw new Error('expected a partition')
       const reconnected = ids
         .flatMap((a) => ids.map((b) => [a, b] as const))
-        .filter(([a, b]) => areParted(a, b, { sides }) || group.includes(a) !== group.includes(b))
-        .filter(([a, b]) => !areParted(a, b, line))
+        .filter(([a, b]) => arePartitioned(a, b, { sides }) || group.includes(a) !== group.includes(b))
+        .filter(([a, b]) => !arePartitioned(a, b, line))
       expect(reconnected).toEqual([])
     }),
   )

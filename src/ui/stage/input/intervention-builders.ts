@@ -2,8 +2,8 @@ import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
 import type { PartitionPath } from '../../../core/engine/interventions.ts'
 import type { MessageId } from '../../../core/engine/trace.ts'
 import type { InFlightMessage, World } from '../../../core/engine/world.ts'
-import { areParted } from '../../../view-model/scene/links.ts'
-import { isSameBirth } from '../../../view-model/scene/packets.ts'
+import { arePartitioned } from '../../../view-model/scene/link-model.ts'
+import { isSameMessageId } from '../../../view-model/scene/packet-model.ts'
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
 
 /** Lines of the script that one stroke on the stage stands for. */
@@ -26,20 +26,20 @@ export const catchableIn = ({ inFlight: flights, at }: World): readonly InFlight
 
 /** Undefined once nothing can be done to the message any more. */
 export const flightOf = (birth: MessageId, world: World): InFlightMessage | undefined =>
-  catchableIn(world).find((each) => isSameBirth(each.messageId, birth))
+  catchableIn(world).find((each) => isSameMessageId(each.messageId, birth))
 
 export type Ends = readonly [NodeId, NodeId]
 type Sides = readonly NodeId[][]
 
 /** Heals the partition that separates the two nodes, or else the link's own faults. Cuts a healthy link in both directions. */
 export function toggleLine(from: NodeId, to: NodeId, world: World): UntimedIntervention {
-  if (areParted(from, to, world)) return reconnecting([[from, to]], world)
+  if (arePartitioned(from, to, world)) return reconnecting([[from, to]], world)
   return isTroubled(from, to, world) ? { do: 'heal', from, to } : { do: 'cut', from, to }
 }
 
 /** Heals the partition if it separates the ends of one of the links, and otherwise each link. */
 export const healing = (links: readonly Ends[], world: World): readonly UntimedIntervention[] =>
-  links.some(([from, to]) => areParted(from, to, world))
+  links.some(([from, to]) => arePartitioned(from, to, world))
     ? [reconnecting(links, world)]
     : links.map(([from, to]) => ({ do: 'heal', from, to }))
 

@@ -1,4 +1,4 @@
-import { meeting, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import { intersectSegments, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { Target } from '../../state/target.ts'
 import type { SvgNode } from '../draw/svg-node.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
@@ -190,7 +190,7 @@ class Stroke {
     if (!last) return
     this.points.push(next)
     for (const link of this.drawing.links.all()) {
-      if (meeting(last, next, link.a, link.b) === undefined) continue
+      if (intersectSegments(last, next, link.a, link.b) === undefined) continue
       this.chosen.add(link)
       link.mark(link.isWhole)
     }

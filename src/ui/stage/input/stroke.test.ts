@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { World } from '../../../core/engine/world.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import { linksOf } from '../../../view-model/scene/links.ts'
-import { link, node, planOf, world } from '../../../view-model/scene/testing/stage.ts'
+import { buildLinkModels } from '../../../view-model/scene/link-model.ts'
+import { stubLink, stubNode, stubPlan, stubWorld } from '../../../view-model/scene/testing/world-builders.ts'
 import { strokeInterventions } from './stroke.ts'
 
 const box = { width: 1000, height: 1000, scale: 1 }
@@ -15,13 +15,13 @@ const diameter = (turns: number) => [polar(turns, 490), polar(turns + 0.5, 490)]
 
 /** Draws on a ring of servers, with n1 at the top. */
 function draw(count: number, points: readonly Point[], faults: Partial<World> = {}) {
-  const now = world(
-    Array.from({ length: count }, (_, i) => node(`n${i + 1}`)),
+  const now = stubWorld(
+    Array.from({ length: count }, (_, i) => stubNode(`n${i + 1}`)),
     faults,
   )
-  const plan = planOf(now)
+  const plan = stubPlan(now)
   const places = new Map(now.nodes.map(({ state: { id } }, i) => [id, polar(i / count, 400)]))
-  const links = linksOf(
+  const links = buildLinkModels(
     now,
     plan,
     (id) => id,
@@ -37,7 +37,7 @@ function sidesAfter(...args: Parameters<typeof draw>) {
 }
 
 test('a line partitions a cluster of any size, and a second line heals only the partition', () => {
-  const cut = [link('n1', 'n2', { cut: true }), link('n2', 'n1', { cut: true })]
+  const cut = [stubLink('n1', 'n2', { cut: true }), stubLink('n2', 'n1', { cut: true })]
   fc.assert(
     fc.property(fc.integer({ min: 3, max: 128 }), fc.nat(127), (count, gap) => {
       // A quarter of the way between two nodes, so that neither end of the line passes through a node.

@@ -1,19 +1,19 @@
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { World } from '../../../core/engine/world.ts'
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
-import { drawnOf, sidesOf } from '../../../view-model/scene/layout/drawn-cut.ts'
-import { distance, meeting, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import { isRing } from '../../../view-model/scene/layout/ring-threshold.ts'
-import type { Box } from '../../../view-model/scene/layout/sizes.ts'
-import type { Places } from '../../../view-model/scene/link-geometry.ts'
-import { areLinked, areParted, pairKey, type LinkModel } from '../../../view-model/scene/links.ts'
+import { simplifyStroke, splitNodesByLine } from '../../../view-model/scene/layout/drawn-partition.ts'
+import { distance, intersectSegments, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import { usesRingLayout } from '../../../view-model/scene/layout/ring-threshold.ts'
+import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
+import { areLinked, arePartitioned, pairKey, type LinkModel } from '../../../view-model/scene/link-model.ts'
 import { healing, partingLine, type Ends } from './intervention-builders.ts'
 
 /** A line that the user has drawn, and the stage under it. Coordinates are stage pixels. */
 export interface FinishedStroke {
   readonly points: readonly Point[]
-  readonly box: Box
-  readonly places: Places
+  readonly box: StageBox
+  readonly places: NodePositions
   /** The visible links. */
   readonly links: readonly LinkModel[]
   /** Whether the line partitions the cluster even if it does not cross all links between its two sides. */
@@ -40,9 +40,9 @@ const LARGE_HEAL_SHARE = 0.75
  * are cut.
  */
 export function strokeInterventions(stroke: FinishedStroke, world: World, plan: Plan): readonly UntimedIntervention[] {
-  const isLarge = isRing(world.nodes.length)
-  const along = drawnOf(stroke.points, stroke.box)
-  const [before] = sidesOf(along, stroke.places, stroke.box)
+  const isLarge = usesRingLayout(world.nodes.length)
+  const along = simplifyStroke(stroke.points, stroke.box)
+  const [before] = splitNodesByLine(along, stroke.places, stroke.box)
   const links = linksUnder(stroke, world, plan, isLarge)
   const across = links.filter(({ ends: [a, b] }) => before.includes(a) !== before.includes(b))
   const ofServers = across.filter(({ hasClient }) => !hasClient)
@@ -53,7 +53,7 @@ export function strokeInterventions(stroke: FinishedStroke, world: World, plan: 
     between.length > 0 && (stroke.isForgiving || share === 1 || (isLarge && share > LARGE_PARTITION_SHARE))
 
   const crossed = links.filter(({ isCrossed }) => isCrossed)
-  const blocked = shareOf(isPartition ? between : crossed, ({ ends }) => areParted(...ends, world))
+  const blocked = shareOf(isPartition ? between : crossed, ({ ends }) => arePartitioned(...ends, world))
   if (blocked >= (isLarge ? LARGE_HEAL_SHARE : 1)) return healing(endsOf(isPartition ? across : crossed), world)
   if (isPartition && [...between, ...crossed].some(({ isWhole }) => isWhole)) return [partingLine(before, along, world)]
 
@@ -80,8 +80,8 @@ function linksUnder(stroke: FinishedStroke, { nodes, sides }: World, plan: Plan,
           lengthPx: distance(a, b),
           hasClient: one.client || other.client,
           isVisible: shown !== undefined,
-          isWhole: shown ? shown.state === 'whole' : !areParted(...ends, { sides }),
-          isCrossed: points.some((point, k) => meeting(points[k - 1] ?? point, point, a, b) !== undefined),
+          isWhole: shown ? shown.state === 'whole' : !arePartitioned(...ends, { sides }),
+          isCrossed: points.some((point, k) => intersectSegments(points[k - 1] ?? point, point, a, b) !== undefined),
         },
       ]
     }),

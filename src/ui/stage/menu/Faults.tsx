@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { intervene } from '../../state/intervene.ts'
 import { Button } from '../../components/Button.tsx'
 import { Panel } from '../../components/Panel.tsx'
@@ -20,7 +20,7 @@ export function Faults() {
   const player = usePlayer()
   const { plan } = player.run()
   const nodes = useView(() =>
-    player.world().nodes.map(({ state: now, client }) => ({ id: now.id, name: nameOf(plan, now.id), client })),
+    player.world().nodes.map(({ state: now, client }) => ({ id: now.id, name: getNodeName(plan, now.id), client })),
   )
   return (
     <Panel title={strings.faults()} onClose={() => openDrawer(null)}>

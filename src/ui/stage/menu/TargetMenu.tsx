@@ -1,5 +1,5 @@
 import type { Plan } from '../../../core/engine/plan.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { intervene } from '../../state/intervene.ts'
 import { actionsFor } from '../input/actions.ts'
 import type { Target } from '../../state/target.ts'
@@ -27,7 +27,7 @@ function OpenMenu({ target, anchor, action: wanted }: NonNullable<ReturnType<typ
 }
 
 function titleOf(target: Target, plan: Plan): string {
-  const name = (id: string) => nameOf(plan, id)
+  const name = (id: string) => getNodeName(plan, id)
   switch (target.kind) {
     case 'node':
       return name(target.id)

@@ -2,7 +2,7 @@ import type { Reducer, Micros, Protocol } from '../../../core/engine/protocol.ts
 import type { Visual } from '../../../core/engine/visuals.ts'
 import type { OverlayInput } from '../../../core/engine/world.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import type { Run } from '../../../runtime/run.ts'
 
 type Draw = (sight: OverlayInput) => readonly Visual[]
@@ -44,7 +44,7 @@ export function pictureAt(run: Run, moment: Moment, at: Micros): readonly Visual
       at,
       endsAt: plan.endsAt,
       servers,
-      nameOf: (id) => nameOf(plan, id),
+      nameOf: (id) => getNodeName(plan, id),
       getReducerState: (own) => timeline.reducerStateAt(kept(own), moment),
     }) ?? []
   )

@@ -4,7 +4,7 @@ import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts
 import { loadProtocol } from '../../../content/protocol-registry.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
-import { placesOf } from '../../../view-model/scene/node-face.ts'
+import { getCollections } from '../../../view-model/scene/protocol-view-cache.ts'
 import { Run } from '../../../runtime/run.ts'
 
 /** What a sentence asks people to look at is there when it is said. */
@@ -40,7 +40,7 @@ test.each(scenarioIds)('%s: what a message carries comes to lie where it arrives
   const arrives = ({ event, carries }: (typeof laden)[number]): boolean => {
     const { nodes } = timeline.worldAt(timeline.momentOfStep(event.step))
     const receiver = nodes.find(({ state: now }) => now.id === event.node)
-    const things = receiver ? placesOf(plan.protocol, receiver.state).flatMap((place) => place.items) : []
+    const things = receiver ? getCollections(plan.protocol, receiver.state).flatMap((place) => place.items) : []
     return carries.every((op) => things.some((thing) => thing.op === op))
   }
   expect(laden.length === 0 || laden.some(arrives)).toBe(true)

@@ -1,10 +1,15 @@
 import { memo } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { countUpTo, latencyOf, type Ended, type TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
-import { nameOf, timeText } from '../../../view-model/scene/display-names.ts'
-import { requestText } from '../../../view-model/scene/requests.ts'
-import { durationText } from '../../../view-model/scene/units.ts'
+import {
+  countCallsUpTo,
+  getCallLatency,
+  type CompletedCall,
+  type TimeBins,
+} from '../../../view-model/scene/charts/time-bins.ts'
+import { getNodeName, formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatRequest } from '../../../view-model/scene/format-requests.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
 import { strings } from './strings.ts'
 
@@ -19,7 +24,7 @@ interface AnswerListProps {
   /** Of the chart. */
   readonly top: number
   readonly yOf: (latency: Micros) => number
-  readonly onPick: (answer: Ended) => void
+  readonly onPick: (answer: CompletedCall) => void
   /** Scrolls to a moment. */
   readonly bring: (at: Micros) => void
 }
@@ -31,13 +36,13 @@ const AROUND = 24
 export const AnswerList = memo(function AnswerList(props: AnswerListProps) {
   const { player, tally, selected, scale, top, yOf, onPick, bring } = props
   const { plan } = player.run()
-  const { answers } = tally
+  const { succeeded: answers } = tally
   const { box, active, activate, onKeyDown, onBlur } = useRovingFocus<HTMLUListElement>(
     () => [answers.map(({ op, at }) => ({ id: op.id, at }))],
     (stop) => bring(stop.at),
   )
   const chosen = answers.findIndex(({ op }) => op.id === (active ?? selected))
-  const stop = chosen >= 0 ? chosen : Math.max(0, countUpTo(answers, player.getState().at) - 1)
+  const stop = chosen >= 0 ? chosen : Math.max(0, countCallsUpTo(answers, player.getState().at) - 1)
   const first = Math.max(0, stop - AROUND)
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrows lead from one of its buttons to the next
@@ -59,12 +64,12 @@ export const AnswerList = memo(function AnswerList(props: AnswerListProps) {
               tabIndex={first + i === stop ? 0 : -1}
               aria-pressed={op.id === selected}
               aria-label={strings.answer({
-                client: nameOf(plan, client),
-                call: requestText(op, plan),
-                time: timeText(at, plan),
-                latency: durationText(latencyOf(answer)),
+                client: getNodeName(plan, client),
+                call: formatRequest(op, plan),
+                time: formatTime(at, plan),
+                latency: formatDuration(getCallLatency(answer)),
               })}
-              style={{ left: at * scale, top: yOf(latencyOf(answer)) }}
+              style={{ left: at * scale, top: yOf(getCallLatency(answer)) }}
               onClick={() => {
                 activate(op.id)
                 onPick(answer)

@@ -9,11 +9,11 @@ import {
 } from '../../../core/engine/role-history.ts'
 import { lossReasons } from '../../../core/engine/trace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { availabilityUpTo } from '../../../view-model/scene/charts/columns.ts'
-import { latencyOf, type TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
-import { commas, listOf, timeText } from '../../../view-model/scene/display-names.ts'
-import { endingWord } from '../../../view-model/scene/undelivered-markers.ts'
-import { durationText } from '../../../view-model/scene/units.ts'
+import { getAvailabilityUpTo } from '../../../view-model/scene/charts/chart-columns.ts'
+import { getCallLatency, type TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
+import { joinWithCommas, formatList, formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatLossReason } from '../../../view-model/scene/undelivered-markers.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
 import { frontierOf } from '../frontier.ts'
 import { chartsOf, readingsAt, percentText, type ChartId } from './present.ts'
 import { strings } from './strings.ts'
@@ -53,8 +53,8 @@ export const ChartsTable = memo(function ChartsTable({ player, tally, hasLeaders
         <thead>
           <tr>
             <th scope="col">{strings.chart()}</th>
-            <th scope="col">{strings.now({ time: timeText(now, plan) })}</th>
-            <th scope="col">{strings.shown({ time: timeText(frontier.at, plan) })}</th>
+            <th scope="col">{strings.now({ time: formatTime(now, plan) })}</th>
+            <th scope="col">{strings.shown({ time: formatTime(frontier.at, plan) })}</th>
           </tr>
         </thead>
         <tbody>
@@ -79,10 +79,10 @@ function summariesOf(
   knownAt: Micros,
 ): Readonly<Record<ChartId, string>> {
   const { total } = tally
-  const latencies = tally.answers.map(latencyOf).sort((a, b) => a - b)
-  const time = (at: Micros) => timeText(at, plan)
+  const latencies = tally.succeeded.map(getCallLatency).sort((a, b) => a - b)
+  const time = (at: Micros) => formatTime(at, plan)
   const median = latencies[(latencies.length - 1) >> 1]
-  const availability = availabilityUpTo(tally, knownAt)
+  const availability = getAvailabilityUpTo(tally, knownAt)
   const gaps = reigns.filter(({ leaders: who }) => who.length === 0)
   const stretches = gaps.map(({ from, to }) =>
     to === Infinity
@@ -94,18 +94,18 @@ function summariesOf(
     latency:
       median === undefined
         ? strings.noAnswer()
-        : strings.latencySoFar({ median: durationText(median), longest: durationText(tally.most.latency) }),
+        : strings.latencySoFar({ median: formatDuration(median), longest: formatDuration(tally.max.latency) }),
     available: availability === null ? strings.none() : percentText(availability),
     leaderless:
       stretches.length === 0
         ? strings.alwaysLed()
         : strings.leaderlessTotal({
-            total: durationText(getLeaderlessTime(reigns, knownAt)),
-            stretches: listOf(stretches.slice(-MOST_TOLD)),
+            total: formatDuration(getLeaderlessTime(reigns, knownAt)),
+            stretches: formatList(stretches.slice(-MOST_TOLD)),
           }),
-    messages: commas([
+    messages: joinWithCommas([
       strings.ofThem({ what: strings.keyDelivered(), number: total.delivered }),
-      ...lossReasons.map((why) => strings.ofThem({ what: endingWord(why), number: total[why] })),
+      ...lossReasons.map((why) => strings.ofThem({ what: formatLossReason(why), number: total[why] })),
     ]),
   }
 }

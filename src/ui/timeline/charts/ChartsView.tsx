@@ -1,9 +1,15 @@
 import { useDeferredValue, useMemo, useState, type CSSProperties } from 'react'
-import { binWidthOf } from '../../../view-model/scene/charts/round.ts'
-import { latencyOf, endedIn, goneIn, type Ended, type TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
-import { answersBetween } from '../../../view-model/scene/charts/columns.ts'
-import { timeText } from '../../../view-model/scene/display-names.ts'
-import { hopOf } from '../../../view-model/scene/median-delay.ts'
+import { getBinWidth } from '../../../view-model/scene/charts/nice-numbers.ts'
+import {
+  getCallLatency,
+  countCompletedCalls,
+  countUndelivered,
+  type CompletedCall,
+  type TimeBins,
+} from '../../../view-model/scene/charts/time-bins.ts'
+import { getSuccessfulCallsBetween } from '../../../view-model/scene/charts/chart-columns.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { getMedianServerDelay } from '../../../view-model/scene/median-delay.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
@@ -48,8 +54,8 @@ export function ChartsView() {
   const sizes = isLarge ? large : isNarrow ? narrow : usual
   const time = useTimePane([0, plan.endsAt], sizes.names)
   const { view, zoom, seen, width, scale, left, right, again, isMeasured, bring } = time
-  const hop = useMemo(() => hopOf(plan), [plan])
-  const series = useSeries(binWidthOf(plan.endsAt / zoom, binsIn(seen), hop), left / scale, right / scale)
+  const hop = useMemo(() => getMedianServerDelay(plan), [plan])
+  const series = useSeries(getBinWidth(plan.endsAt / zoom, binsIn(seen), hop), left / scale, right / scale)
   const { player, version, now, knownAt, tally, reigns, faults, selected, chosen } = series
 
   const hasLeaders = reigns.length > 0
@@ -59,24 +65,24 @@ export function ChartsView() {
   const head = headOf(lines, sizes, 1)
   const { pitch, height, wanted } = rowsIn(sizes, shown.length, view.height, head + AIR_PX)
   const plot = useMemo(() => ({ scale, height: pitch - AIR_PX - 1 }), [scale, pitch])
-  const { most, width: binWidth } = tally
+  const { max: most, width: binWidth } = tally
   const scales = useMemo(
-    () => scalesOf({ most, width: binWidth }, plot.height),
+    () => scalesOf({ max: most, width: binWidth }, plot.height),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- `most` grows in its place
-    [most.ended, most.delivered, most.gone, most.latency, binWidth, plot.height],
+    [most.completed, most.delivered, most.undelivered, most.latency, binWidth, plot.height],
   )
   const topOf = (chart: number) => head + chart * pitch
   const plotTopOf = (chart: number) => topOf(chart) + AIR_PX
   const latencyTop = plotTopOf(shown.indexOf('latency'))
 
   const [isOver, setOver] = useState(false)
-  const onPick = useStableCallback(({ op, calledAt, at }: Ended) =>
+  const onPick = useStableCallback(({ op, calledAt, at }: CompletedCall) =>
     showOperation(player, { op, calledAt, returnedAt: at }),
   )
-  const hitAt = ({ x, y }: Point, reach: number): Ended | undefined =>
-    answersBetween(tally, (x - reach) / scale, (x + reach) / scale)
+  const hitAt = ({ x, y }: Point, reach: number): CompletedCall | undefined =>
+    getSuccessfulCallsBetween(tally, (x - reach) / scale, (x + reach) / scale)
       .map((answer) => {
-        const isOff = { x: answer.at * scale - x, y: latencyTop + scales.yOf(latencyOf(answer)) - y }
+        const isOff = { x: answer.at * scale - x, y: latencyTop + scales.yOf(getCallLatency(answer)) - y }
         return { answer, distance: Math.hypot(isOff.x, isOff.y) }
       })
       .filter(({ distance }) => distance <= reach)
@@ -93,7 +99,7 @@ export function ChartsView() {
         label={strings.charts()}
         isPlayed
         selectedAt={chosen?.at}
-        timeText={(at, apart) => timeText(at, plan, apart)}
+        timeText={(at, apart) => formatTime(at, plan, apart)}
         className={`charts-lane ${isOver ? 'charts-over' : ''}`}
         style={{ '--wanted': `${wanted}px` } as CSSProperties}
         names={
@@ -114,7 +120,7 @@ export function ChartsView() {
           {...{ faults, lines, width }}
           lanePx={sizes.lane}
           x={(at) => at * scale}
-          timeText={(at) => timeText(at, plan)}
+          timeText={(at) => formatTime(at, plan)}
         />
         {isMeasured && (
           <Plots
@@ -139,12 +145,12 @@ export function ChartsView() {
 /** What each pattern stands for, of those that occur. */
 function Key({ total }: { total: TimeBins['total'] }) {
   const entries = [
-    { look: 'ok', title: strings.keyOk(), isThere: endedIn(total) > 0 },
+    { look: 'ok', title: strings.keyOk(), isThere: countCompletedCalls(total) > 0 },
     { look: 'failed', title: strings.keyFailed(), isThere: total.failed > 0 },
     { look: 'unknown', title: strings.keyUnknown(), isThere: total.unknown > 0 },
     { look: 'waiting', title: strings.keyWaiting(), isThere: total.openThrough > 0 },
     { look: 'delivered', title: strings.keyDelivered(), isThere: total.delivered > 0 },
-    { look: 'gone', title: strings.keyGone(), isThere: goneIn(total) > 0 },
+    { look: 'gone', title: strings.keyGone(), isThere: countUndelivered(total) > 0 },
   ]
   return (
     <ul className="charts-key" aria-hidden="true">

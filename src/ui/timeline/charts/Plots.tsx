@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react'
-import { latencyOf, type Ended } from '../../../view-model/scene/charts/time-bins.ts'
+import { getCallLatency, type CompletedCall } from '../../../view-model/scene/charts/time-bins.ts'
 import type { ChartId } from './present.ts'
 import { AnsweredRow, AvailabilityRow, LatencyRow, LeaderRow, MessagesRow, type Plot } from './Rows.tsx'
 import type { Scales } from './scales.ts'
@@ -49,8 +49,8 @@ export function Plots({ series, shown, scales, plot, topOf, width, height, again
 }
 
 /** A selected call: a ring at its answer, with a line from when it was made. */
-function Chosen({ answer, plot, yOf }: { answer: Ended; plot: Plot; yOf: Scales['yOf'] }) {
-  const y = yOf(latencyOf(answer))
+function Chosen({ answer, plot, yOf }: { answer: CompletedCall; plot: Plot; yOf: Scales['yOf'] }) {
+  const y = yOf(getCallLatency(answer))
   return (
     <>
       <path className="charts-wait" d={`M${answer.calledAt * plot.scale} ${y}H${answer.at * plot.scale}`} />

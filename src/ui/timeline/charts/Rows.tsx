@@ -1,13 +1,13 @@
 import { memo } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { LeadershipInterval, TermInterval } from '../../../core/engine/role-history.ts'
-import type { Column, Spread } from '../../../view-model/scene/charts/columns.ts'
-import { latencyOf, type Ended } from '../../../view-model/scene/charts/time-bins.ts'
-import { durationText } from '../../../view-model/scene/units.ts'
+import type { ChartColumn, LatencySpread } from '../../../view-model/scene/charts/chart-columns.ts'
+import { getCallLatency, type CompletedCall } from '../../../view-model/scene/charts/time-bins.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
 import { textWidth } from '../../stage/draw/text-measure.ts'
 
 interface ColumnsProps {
-  readonly columns: readonly Column[]
+  readonly columns: readonly ChartColumn[]
   readonly plot: Plot
 }
 
@@ -28,7 +28,7 @@ const stack = ['ok', 'failed', 'unknown', 'waiting'] as const
 interface StackedProps extends ColumnsProps {
   readonly gap: number
   /** Of each of the stack, in pixels. */
-  readonly heightsOf: (column: Column) => readonly number[]
+  readonly heightsOf: (column: ChartColumn) => readonly number[]
 }
 
 /** `most` a second reaches the top. */
@@ -45,7 +45,7 @@ export const AvailabilityRow = memo(function AvailabilityRow({ columns, plot }: 
     <Stacked
       {...{ columns, plot }}
       gap={0}
-      heightsOf={({ shares }) => stack.map((look) => (shares?.[look] ?? 0) * plot.height)}
+      heightsOf={({ fractions: shares }) => stack.map((look) => (shares?.[look] ?? 0) * plot.height)}
     />
   )
 })
@@ -63,16 +63,16 @@ export const MessagesRow = memo(function MessagesRow(
       />
       <path
         className="charts-gone"
-        d={bars(columns, plot, ({ gone }) => [base - Math.max(gone > 0 ? 3 : 0, gone * perMessage), base])}
+        d={bars(columns, plot, ({ undelivered: gone }) => [base - Math.max(gone > 0 ? 3 : 0, gone * perMessage), base])}
       />
     </>
   )
 })
 
 interface LatencyRowProps {
-  readonly answers: readonly Ended[]
+  readonly answers: readonly CompletedCall[]
   /** Where there are too many answers for a dot each. */
-  readonly spreads: readonly Spread[] | undefined
+  readonly spreads: readonly LatencySpread[] | undefined
   readonly plot: Plot
   readonly yOf: (latency: Micros) => number
 }
@@ -81,10 +81,10 @@ interface LatencyRowProps {
 export const LatencyRow = memo(function LatencyRow({ answers, spreads, plot, yOf }: LatencyRowProps) {
   const { scale } = plot
   if (!spreads) {
-    const points = answers.map((answer) => ({ x: answer.at * scale, y: yOf(latencyOf(answer)) }))
+    const points = answers.map((answer) => ({ x: answer.at * scale, y: yOf(getCallLatency(answer)) }))
     return <path className="charts-dots" d={dots(points)} />
   }
-  const lines = spreads.map(({ from, to, median, longest }) => {
+  const lines = spreads.map(({ from, to, median, max: longest }) => {
     const middle = Math.round(((from + to) / 2) * scale)
     return `M${middle} ${yOf(median).toFixed(1)}V${yOf(longest).toFixed(1)}`
   })
@@ -145,7 +145,7 @@ export const LeaderRow = memo(function LeaderRow(props: LeaderRowProps) {
         </g>
       ))}
       {gaps.map(({ from, to }) => {
-        const words = durationText(Math.min(to, knownAt) - from)
+        const words = formatDuration(Math.min(to, knownAt) - from)
         return fits(words, from, to) ? (
           <text key={from} className="charts-without" x={wordsAt(from)} y={middle}>
             {words}

@@ -1,9 +1,9 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { getLeaderlessTime, type LeadershipInterval } from '../../../core/engine/role-history.ts'
-import { availabilityUpTo, presentColumn } from '../../../view-model/scene/charts/columns.ts'
-import { countUpTo, latencyOf, type TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
-import { durationText } from '../../../view-model/scene/units.ts'
+import { getAvailabilityUpTo, getCurrentColumn } from '../../../view-model/scene/charts/chart-columns.ts'
+import { countCallsUpTo, getCallLatency, type TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
 import { strings } from './strings.ts'
 
 const charts = ['answered', 'latency', 'available', 'leaderless', 'messages'] as const
@@ -30,17 +30,17 @@ export function readingsAt(
   now: Micros,
   knownAt: Micros,
 ): Readonly<Record<ChartId, Reading>> {
-  const column = presentColumn(tally, now, knownAt)
-  const answer = tally.answers[countUpTo(tally.answers, now) - 1]
-  const available = availabilityUpTo(tally, now)
+  const column = getCurrentColumn(tally, now, knownAt)
+  const answer = tally.succeeded[countCallsUpTo(tally.succeeded, now) - 1]
+  const available = getAvailabilityUpTo(tally, now)
   return {
     answered: { value: rateText(column?.ok ?? 0) },
-    latency: { value: answer ? durationText(latencyOf(answer)) : strings.none() },
+    latency: { value: answer ? formatDuration(getCallLatency(answer)) : strings.none() },
     available: available === null ? { value: strings.none() } : { value: percentText(available), isSum: true },
-    leaderless: { value: durationText(getLeaderlessTime(reigns, now)), isSum: true },
+    leaderless: { value: formatDuration(getLeaderlessTime(reigns, now)), isSum: true },
     messages: {
       value: rateText(column?.delivered ?? 0),
-      ...(column && column.gone > 0 && { gone: strings.gone({ number: countText(column.gone) }) }),
+      ...(column && column.undelivered > 0 && { gone: strings.gone({ number: countText(column.undelivered) }) }),
     },
   }
 }

@@ -1,7 +1,7 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
-import { roundUp } from '../../../view-model/scene/charts/round.ts'
+import { ceilToNiceNumber } from '../../../view-model/scene/charts/nice-numbers.ts'
 import type { TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
-import { durationText } from '../../../view-model/scene/units.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
 import { percentText, countText, type ChartId } from './present.ts'
 
 /** How high a value is drawn, in pixels, in charts of one height. */
@@ -23,12 +23,12 @@ const DOT_PX = 3
 const GONE_PX = 4
 
 /** Round, so that they seldom change while a run plays. */
-export function scalesOf({ most, width }: Pick<TimeBins, 'most' | 'width'>, height: number): Scales {
+export function scalesOf({ max: most, width }: Pick<TimeBins, 'max' | 'width'>, height: number): Scales {
   const perSecond = (count: number) => (count * 1_000_000) / width
-  const answered = roundUp(perSecond(most.ended))
-  const latency = roundUp(most.latency, 1000)
-  const delivered = roundUp(perSecond(most.delivered))
-  const gone = perSecond(most.gone)
+  const answered = ceilToNiceNumber(perSecond(most.completed))
+  const latency = ceilToNiceNumber(most.latency, 1000)
+  const delivered = ceilToNiceNumber(perSecond(most.delivered))
+  const gone = perSecond(most.undelivered)
   const base = gone > 0 ? Math.max(GONE_PX, (height * gone) / (delivered + gone)) : 0
   return {
     answered,
@@ -37,7 +37,7 @@ export function scalesOf({ most, width }: Pick<TimeBins, 'most' | 'width'>, heig
     base,
     tops: {
       answered: countText(answered),
-      latency: durationText(latency),
+      latency: formatDuration(latency),
       available: percentText(1),
       messages: countText(delivered),
     },

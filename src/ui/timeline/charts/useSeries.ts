@@ -1,9 +1,13 @@
 import { useMemo } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import { getLeadershipIntervals, getRoleChanges, getTermIntervals } from '../../../core/engine/role-history.ts'
-import { bandsOf } from '../../../view-model/scene/fault-intervals.ts'
-import { answersBetween, columnsOf, spreadsOf } from '../../../view-model/scene/charts/columns.ts'
-import { tallyOf } from '../../../view-model/scene/charts/time-bins.ts'
+import { getFaultBands } from '../../../view-model/scene/fault-intervals.ts'
+import {
+  getSuccessfulCallsBetween,
+  getChartColumns,
+  getLatencySpreads,
+} from '../../../view-model/scene/charts/chart-columns.ts'
+import { getTimeBins } from '../../../view-model/scene/charts/time-bins.ts'
 import { frontierOf } from '../frontier.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState, useView } from '../../state/usePlayer.ts'
@@ -20,25 +24,25 @@ export function useSeries(width: Micros, from: Micros, to: Micros) {
   const { now, at, step } = useView(() => ({ now: player.getState().at, ...frontierOf(player) }))
   const known = useMemo(() => ({ at, step }), [at, step])
 
-  const tally = tallyOf(timeline, known, width)
-  const { seen } = tally
+  const tally = getTimeBins(timeline, known, width)
+  const { eventCount: seen } = tally
   const whole = Math.floor(at / width)
   const drawn = useMemo(() => {
-    const columns = columnsOf(tally, from, to, known.at)
-    const answers = answersBetween(tally, from, to)
+    const columns = getChartColumns(tally, from, to, known.at)
+    const answers = getSuccessfulCallsBetween(tally, from, to)
     const isCrowded = answers.length > columns.length * MOST_DOTS
-    return { columns, answers, spreads: isCrowded ? spreadsOf(tally, answers) : undefined }
+    return { columns, answers, spreads: isCrowded ? getLatencySpreads(tally, answers) : undefined }
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- only events, and bins that are over, make others
   }, [tally, seen, whole, from, to])
   const led = useMemo(() => {
     const roles = getRoleChanges(timeline, known)
     return { reigns: getLeadershipIntervals(roles), terms: getTermIntervals(roles) }
   }, [timeline, known])
-  const faults = useMemo(() => bandsOf(run, known), [run, known])
+  const faults = useMemo(() => getFaultBands(run, known), [run, known])
 
   const selected = useUi(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
   const chosen = useMemo(
-    () => tally.answers.find(({ op }) => op.id === selected),
+    () => tally.succeeded.find(({ op }) => op.id === selected),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- an answer may have come since
     [tally, seen, selected],
   )

@@ -11,7 +11,7 @@ import { useRovingFocus } from '../pane/useRovingFocus.ts'
 import { CallRow } from './CallRow.tsx'
 import { extentOf, legibleZoom, layRows, rowsOf, startOf, type LateOf } from './chart.ts'
 import { pointsOf } from './points.ts'
-import { callText } from '../../../view-model/scene/requests.ts'
+import { formatHistoryOp } from '../../../view-model/scene/format-requests.ts'
 import './calls.css'
 
 interface HistoryChartProps {
@@ -53,7 +53,14 @@ const nobody: readonly string[] = []
 /** A row per client, a bar per call from its start to its answer, faults as bands across them. */
 export function HistoryChart(props: HistoryChartProps) {
   const { history, label, result, selected, onSelect, timeText, axis, isPlayed = false } = props
-  const { textOf = callText, nameOf = itself, names = nobody, accused = nobody, waiting = nobody, lateOf } = props
+  const {
+    textOf = formatHistoryOp,
+    nameOf = itself,
+    names = nobody,
+    accused = nobody,
+    waiting = nobody,
+    lateOf,
+  } = props
   const sizes = sizesOf(useLargeType())
   const rows = useMemo(() => rowsOf(history, nameOf, names, lateOf), [history, nameOf, names, lateOf])
   const extent = useMemo(() => axis ?? extentOf(history), [axis, history])

@@ -3,15 +3,15 @@ import { sessionOf } from '../../../core/checkers/operation-strings.ts'
 import { recordsToCalls } from '../../../core/checkers/run-to-history.ts'
 import type { Call } from '../../../core/checkers/history.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { nameOf, timeText } from '../../../view-model/scene/display-names.ts'
-import { lateText, recordText } from '../../../view-model/scene/requests.ts'
+import { getNodeName, formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatLateResponse, formatOperationRecord } from '../../../view-model/scene/format-requests.ts'
 import { linearizationAt } from '../../../runtime/verdicts.ts'
 import { frontierOf } from '../frontier.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { usePlayer, useView } from '../../state/usePlayer.ts'
 import { showOperation } from '../../state/reveal.ts'
 import { getRunStatus } from '../../../view-model/narration/run-status.ts'
-import { bandsOf } from '../../../view-model/scene/fault-intervals.ts'
+import { getFaultBands } from '../../../view-model/scene/fault-intervals.ts'
 import { HistoryChart } from './HistoryChart.tsx'
 import { strings } from './strings.ts'
 
@@ -26,7 +26,7 @@ export function HistoryView({ isWhole }: { isWhole: boolean }) {
     const { history: judged, result: found } = linearizationAt(run, frontier)
     // Nobody judges a page that came, and people look for it all the same.
     const calls = recordsToCalls(operationsOf(player), plan.protocol)
-    return { history: { ...judged, calls, faults: bandsOf(run, frontier) }, result: found }
+    return { history: { ...judged, calls, faults: getFaultBands(run, frontier) }, result: found }
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- only what has changed since makes another history
   }, [player, run, seen.calls, seen.answers, seen.faults])
 
@@ -35,16 +35,16 @@ export function HistoryView({ isWhole }: { isWhole: boolean }) {
     return {
       textOf: ({ id }: Call) => {
         const record = records.get(id)
-        return record ? recordText(record, plan) : id
+        return record ? formatOperationRecord(record, plan) : id
       },
       lateOf: ({ id }: Call) => {
         const record = records.get(id)
-        return record?.late && { at: record.late.at, text: lateText(record, record.late.at, plan) }
+        return record?.late && { at: record.late.at, text: formatLateResponse(record, record.late.at, plan) }
       },
     }
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- only what has changed since makes other words
   }, [player, plan, seen.calls, seen.answers])
-  const nameOfClient = useCallback((process: string) => nameOf(plan, sessionOf({ process })), [plan])
+  const nameOfClient = useCallback((process: string) => getNodeName(plan, sessionOf({ process })), [plan])
   const names = useMemo(() => plan.nodes.filter(({ client }) => client).map(({ name }) => name), [plan])
   const axis = useMemo(() => [0, plan.endsAt] as const, [plan])
   const selected = useUi(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
@@ -63,7 +63,7 @@ export function HistoryView({ isWhole }: { isWhole: boolean }) {
       onSelect={onSelect}
       nameOf={nameOfClient}
       names={names}
-      timeText={(at, apart) => timeText(at, plan, apart)}
+      timeText={(at, apart) => formatTime(at, plan, apart)}
       axis={axis}
       isPlayed
       isWhole={isWhole}
@@ -86,7 +86,7 @@ function seenOf(player: Player) {
     calls: operations.length,
     answers: operations.filter(({ late }) => late).length + operations.length - waiting.length,
     // One that ends as another begins is news twice.
-    faults: bandsOf(run, frontier).reduce((news, { to }) => news + (to === Infinity ? 1 : 2), 0),
+    faults: getFaultBands(run, frontier).reduce((news, { to }) => news + (to === Infinity ? 1 : 2), 0),
     waiting,
     accused: broken.flatMap(({ check, evidence }) => (check === 'linearizable' ? [] : (evidence.operations ?? []))),
   }

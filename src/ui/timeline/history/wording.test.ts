@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import type { Call } from '../../../core/checkers/history.ts'
 import { call } from './testing/calls.ts'
-import { callText } from '../../../view-model/scene/requests.ts'
+import { formatHistoryOp } from '../../../view-model/scene/format-requests.ts'
 import { spokenText } from './wording.ts'
 
-const text = (more: Partial<Call>) => callText(call('1', 'p', 4, 5, more))
+const text = (more: Partial<Call>) => formatHistoryOp(call('1', 'p', 4, 5, more))
 
 test('a call says in a few signs what was asked, and what was answered', () => {
   expect(text({ does: 'write', input: 2 })).toBe('x = 2')

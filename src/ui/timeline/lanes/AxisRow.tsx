@@ -3,7 +3,7 @@ import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { LoopInterval } from '../../../runtime/player/session.ts'
 import { getActiveStops } from '../../../runtime/player/stops.ts'
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { tickEvery, ticks } from '../pane/axis.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 
@@ -49,7 +49,7 @@ export function AxisRow({ plan, loop, x, width, apart, y }: BelowProps) {
       <div ref={axis} className="lanes-axis" style={{ top: y + 13 }}>
         {places.map((at) => (
           <span key={at} style={{ left: x(at) }}>
-            {timeText(at, plan, tickEvery(scale, apart))}
+            {formatTime(at, plan, tickEvery(scale, apart))}
           </span>
         ))}
       </div>

@@ -59,7 +59,7 @@ export function Lanes() {
           </ul>
           <div className="lanes-seen">
             <svg width={width} height={height}>
-              {seen.cracks.map(({ event, from, to }) => (
+              {seen.cracks.map(({ startedBy: event, from, to }) => (
                 <rect
                   key={event}
                   className="lanes-parted"

@@ -1,6 +1,6 @@
 import type { Plan } from '../../../core/engine/plan.ts'
 import { describeIntervention } from '../../../view-model/scene/intervention-labels.ts'
-import { togetherAt } from '../../../view-model/scene/fault-intervals.ts'
+import { getReconnectTime } from '../../../view-model/scene/fault-intervals.ts'
 import { Icon, Octagon } from '../../components/Icon.tsx'
 import type { RunInLanes } from './build-lanes.ts'
 import { icons } from './icons.ts'
@@ -28,7 +28,7 @@ export function Marks({ plan, seen, rowOf, x, places, sizes, width, height }: Ma
   return (
     <>
       <svg className="lanes-marks" width={width} height={height}>
-        {cracks.map(({ event, from, sides, isCut }) => {
+        {cracks.map(({ startedBy: event, from, sides, isCut }) => {
           const ends = sides.flat().map((node) => yOf(rowOf(node)))
           const [first, last] = [Math.min(...ends), Math.max(...ends)]
           const path = isCut ? crackPath(x(from), first, last) : crackPath(x(from), top - 4, bottom + 4)
@@ -83,7 +83,7 @@ export function Marks({ plan, seen, rowOf, x, places, sizes, width, height }: Ma
 function wordsOf({ cracks }: RunInLanes, endsAt: number, areApart: (from: number, to: number) => boolean) {
   const all = cracks.flatMap((crack) => [
     { at: crack.from, text: strings.cut() },
-    ...(crack.to <= endsAt && togetherAt([crack], cracks) === crack.to
+    ...(crack.to <= endsAt && getReconnectTime([crack], cracks) === crack.to
       ? [{ at: crack.to, text: strings.healed() }]
       : []),
   ])

@@ -5,14 +5,14 @@ import { getRoleChanges } from '../../../core/engine/role-history.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import {
-  faultEvents,
-  isHidden,
-  lastingIn,
-  restAt,
-  splitsIn,
-  type Split,
+  getFaultEvents,
+  isFaultMasked,
+  getFaultIntervals,
+  getInactiveStateAt,
+  getPartitionIntervals,
+  type PartitionInterval,
 } from '../../../view-model/scene/fault-intervals.ts'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import type { HiddenNodes } from '../../../runtime/player/spoilers.ts'
 import { breaksOf, type Break } from './violations.ts'
@@ -35,7 +35,7 @@ export interface Lane {
 /** A run as its lanes, as far as it was shown: nothing of it is from later. */
 export interface RunInLanes {
   readonly lanes: readonly Lane[]
-  readonly cracks: readonly Split[]
+  readonly cracks: readonly PartitionInterval[]
   readonly deeds: readonly Deed[]
   readonly breaks: readonly Break[]
 }
@@ -57,14 +57,14 @@ const quiet: ReadonlySet<InterventionKind> = new Set([
 
 function deedsIn({ plan, trace }: Timeline, count: number): readonly Deed[] {
   const own = new Set(getUserEdits(plan).flatMap(getEditInterventions))
-  const lasting = lastingIn({ plan, trace }, count)
-  return faultEvents(trace, count).flatMap((event): readonly Deed[] => {
+  const lasting = getFaultIntervals({ plan, trace }, count)
+  return getFaultEvents(trace, count).flatMap((event): readonly Deed[] => {
     if (event.kind !== 'script' || !event.applied) return []
     const { at, nodes } = event
     const line = plan.script[event.line]
     if (!line) return []
     const isOwn = own.has(line)
-    const isVain = isHidden(line.do, restAt(lasting, nodes[0], event.id))
+    const isVain = isFaultMasked(line.do, getInactiveStateAt(lasting, nodes[0], event.id))
     return isOwn || !(isVain || quiet.has(line.do)) ? [{ at, line, isOwn, nodes }] : []
   })
 }
@@ -83,14 +83,16 @@ export function lanesOf(run: Run, moment: Moment, isVeiled: boolean, hidden?: Hi
       const known = bands.get(id) ?? []
       const shown = hidden?.nodes.has(id) ? bandsUntil(hidden.since, known) : known
       const own = client ? { bands: [], calls: calls.get(id) ?? [] } : { bands: shown, calls: [] }
-      return { node: id, nodes: [id], name: nameOf(plan, id), isClient: client, ...own }
+      return { node: id, nodes: [id], name: getNodeName(plan, id), isClient: client, ...own }
     })
     .toSorted((a, b) => Number(b.isClient) - Number(a.isClient))
   const isTold = (at: number, nodes: readonly NodeId[]) =>
     !hidden || at < hidden.since || !nodes.some((id) => hidden.nodes.has(id))
   return {
     lanes,
-    cracks: splitsIn(lastingIn(timeline, count)).filter(({ from, sides }) => isTold(from, sides.flat())),
+    cracks: getPartitionIntervals(getFaultIntervals(timeline, count)).filter(({ from, sides }) =>
+      isTold(from, sides.flat()),
+    ),
     deeds: deedsIn(timeline, count).filter(({ at, nodes }) => isTold(at, nodes)),
     breaks: isVeiled ? [] : breaksOf({ broken, trace: timeline.trace, world, fates, bands }),
   }

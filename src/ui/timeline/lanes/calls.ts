@@ -4,8 +4,8 @@ import type { Evidence, Verdict } from '../../../core/checkers/verdict.ts'
 import type { OpSemantics, Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { wasAwaited, type OperationRecord, type World } from '../../../core/engine/world.ts'
-import { hopOf } from '../../../view-model/scene/median-delay.ts'
-import { isRefused } from '../../../view-model/scene/requests.ts'
+import { getMedianServerDelay } from '../../../view-model/scene/median-delay.ts'
+import { isNegativeResponse } from '../../../view-model/scene/format-requests.ts'
 
 /** ok: answered so, and true. bad: told OK and lost or at risk, or the answer that broke a promise. none: refused, or nobody knows. */
 type Told = 'ok' | 'bad' | 'none' | 'waits'
@@ -30,7 +30,7 @@ interface Known {
 export function callsOf(plan: Plan, { at, operations }: World, known: Known): ReadonlyMap<string, readonly Call[]> {
   const doesOf = createOpKindLookup(plan.protocol)
   // A write has the time that a copy needs there and back before it counts as kept by one server alone.
-  const settledBefore = at - 2 * hopOf(plan)
+  const settledBefore = at - 2 * getMedianServerDelay(plan)
   const answers = operations.filter((record) => !known.fates.has(record.op.id) || observesState(doesOf(record)))
   const untrue = new Set(known.broken.flatMap(({ evidence }) => untrueIn(evidence, answers)))
   const isBad = ({ op, returnedAt = at }: OperationRecord): boolean => {
@@ -54,7 +54,7 @@ export function callsOf(plan: Plan, { at, operations }: World, known: Known): Re
 }
 
 const toldBy = (answer: Pick<OperationRecord, 'outcome' | 'value'>, does: OpSemantics | undefined): 'ok' | 'none' =>
-  answer.outcome === 'ok' && !isRefused(answer, does) ? 'ok' : 'none'
+  answer.outcome === 'ok' && !isNegativeResponse(answer, does) ? 'ok' : 'none'
 
 /**
  * The answer at which a promise broke; where none stands out, all that it names. The others that show it were true, and what a write was

@@ -4,7 +4,7 @@ import { msToMicros } from '../../../core/engine/protocol.ts'
 import { loadProtocol, protocolIds } from '../../../content/protocol-registry.ts'
 import { createRandomScenario } from '../../../content/protocols/testing/random-faults.ts'
 import { DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
-import { lookAt, spansOf } from '../../../view-model/scene/spacetime/spans.ts'
+import { getLaneStateAt, getLaneSpans } from '../../../view-model/scene/spacetime/lane-spans.ts'
 import { getLeadershipsUpTo } from '../../../view-model/narration/counterfactual/observable-state.ts'
 import { Run } from '../../../runtime/run.ts'
 import { lanesOf } from './build-lanes.ts'
@@ -29,8 +29,8 @@ test('stage, lanes, diagram and sentences name the same leaders at every moment,
         expect(lanes.flatMap(({ node, bands }) => (bands.at(-1)?.role === 'leads' ? [node] : []))).toEqual(leaders)
         const chronicle = new DiagramModel(timeline)
         while (!chronicle.advance(moment));
-        const spans = spansOf(chronicle.changes)
-        const looks = servers.flatMap(({ state: { id } }) => ({ id, ...lookAt(spans.get(id), at) }))
+        const spans = getLaneSpans(chronicle.roleChanges)
+        const looks = servers.flatMap(({ state: { id } }) => ({ id, ...getLaneStateAt(spans.get(id), at) }))
         expect(looks.flatMap(({ id, up, kind }) => (up === 'up' && kind === 'leader' ? [id] : []))).toEqual(leaders)
         // Of those who were appointed nobody says that they lead.
         const said = protocol.leaderTitle === null ? leaders : (getLeadershipsUpTo(run, moment).at(-1)?.leaders ?? [])

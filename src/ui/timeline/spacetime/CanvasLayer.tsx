@@ -2,7 +2,7 @@ import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
-import type { Cone } from '../../../view-model/scene/spacetime/causal-cone.ts'
+import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import type { DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { AtRiskWrites } from '../../state/at-risk-writes.ts'
@@ -15,7 +15,7 @@ import { usePalette } from './palette.ts'
 interface CanvasLayerProps {
   readonly player: Player
   readonly chronicle: DiagramModel
-  readonly cone: Cone | undefined
+  readonly cone: CausalCone | undefined
   readonly sheet: DiagramCoordinates
   readonly height: number
   /** Of letters, in pixels. */

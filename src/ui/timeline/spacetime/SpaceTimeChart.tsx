@@ -1,13 +1,13 @@
 import { useDeferredValue, useMemo, type CSSProperties, type ReactNode } from 'react'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { timeText, nameOf } from '../../../view-model/scene/display-names.ts'
+import { formatTime, getNodeName } from '../../../view-model/scene/display-names.ts'
 import type { DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
-import type { Cone } from '../../../view-model/scene/spacetime/causal-cone.ts'
-import { hitAt, yOf, type DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
+import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
+import { findEventAtPoint, getLaneY, type DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useLargeType } from '../../state/useLargeType.ts'
-import { offsetText } from '../../../view-model/scene/units.ts'
+import { formatTimeOffset } from '../../../view-model/scene/format-duration.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { useView } from '../../state/usePlayer.ts'
 import { Button } from '../../components/Button.tsx'
@@ -30,7 +30,7 @@ interface SpaceTimeChartProps {
   readonly knownAt: Micros
   readonly knownStep: number
   readonly chronicle: DiagramModel
-  readonly cone: Cone | undefined
+  readonly cone: CausalCone | undefined
   /** All of the time at once. */
   readonly isWhole: boolean
   /** Selected. */
@@ -52,7 +52,7 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
   const { pitch, height, wanted } = rowsIn(sizes, lanes.length, time.view.height)
   const first = Math.max(Math.round(pitch * 0.64), sizes.px + 5)
   const sheet = useMemo<DiagramCoordinates>(
-    () => ({ scale, left, right, again, lanes, pitch, first }),
+    () => ({ scale, left, right, repeatLabelX: again, lanes, laneSpacing: pitch, firstLaneY: first }),
     [scale, left, right, again, lanes, pitch, first],
   )
 
@@ -71,13 +71,13 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
         {...{ time, sizes, height, selectedAt }}
         label={strings.chart()}
         isPlayed
-        timeText={(at, apart) => timeText(at, plan, apart)}
+        timeText={(at, apart) => formatTime(at, plan, apart)}
         className="spacetime-lane"
         style={{ '--wanted': `${wanted}px` } as CSSProperties}
         names={<LaneNames {...{ chronicle, sheet, height }} selected={node} />}
         pointing={{
           player,
-          hitAt: (point, reach) => hitAt(chronicle, sheet, frontierOf(player).at, point, reach),
+          hitAt: (point, reach) => findEventAtPoint(chronicle, sheet, frontierOf(player).at, point, reach),
           onSelect,
           onHover,
         }}
@@ -113,14 +113,17 @@ function LaneNames({ chronicle, sheet, height, selected }: LaneNamesProps) {
       {lanes.map((node, i) => {
         const offset = offsets[i] ?? 0
         return (
-          <li key={node} style={{ top: (yOf(sheet, node) ?? 0) - sheet.pitch / 2, height: sheet.pitch }}>
+          <li
+            key={node}
+            style={{ top: (getLaneY(sheet, node) ?? 0) - sheet.laneSpacing / 2, height: sheet.laneSpacing }}
+          >
             <button
               type="button"
               aria-pressed={node === selected}
               onClick={() => select(node === selected ? null : { kind: 'node', id: node })}
             >
-              {nameOf(plan, node)}
-              {offset !== 0 && <small className="lane-clock">{offsetText(offset, plan.protocol)}</small>}
+              {getNodeName(plan, node)}
+              {offset !== 0 && <small className="lane-clock">{formatTimeOffset(offset, plan.protocol)}</small>}
             </button>
           </li>
         )
@@ -132,7 +135,7 @@ function LaneNames({ chronicle, sheet, height, selected }: LaneNamesProps) {
 interface SaveButtonsProps {
   readonly player: Player
   readonly chronicle: DiagramModel
-  readonly cone: Cone | undefined
+  readonly cone: CausalCone | undefined
   readonly sheet: DiagramCoordinates
   readonly sizes: RowSizes
   /** From where to where the sheet is seen, in pixels. */
@@ -143,7 +146,7 @@ interface SaveButtonsProps {
 function SaveButtons({ player, chronicle, cone, sheet, sizes, seen }: SaveButtonsProps) {
   const save = async (kind: PictureKind) => {
     const [left, right] = seen()
-    const page = { ...sheet, left, right, again: left }
+    const page = { ...sheet, left, right, repeatLabelX: left }
     const svg = await svgOf(player, { chronicle, cone, sheet: page, sizes, theme: 'light' })
     await savePicture(`${chronicle.plan.scenario.id}-space-time.${kind}`, svg, kind)
   }

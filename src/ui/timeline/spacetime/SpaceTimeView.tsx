@@ -1,13 +1,13 @@
 import { useEffect, useReducer, useState } from 'react'
-import { narrate } from '../../../view-model/scene/narrate.ts'
-import { chronicleOf, type DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
-import { coneOf } from '../../../view-model/scene/spacetime/causal-cone.ts'
-import { concurrencyText } from '../../../view-model/scene/spacetime/concurrency-text.ts'
+import { narrateEvent } from '../../../view-model/scene/narrate.ts'
+import { getDiagramModel, type DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { getCausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
+import { describeConcurrentEvents } from '../../../view-model/scene/spacetime/concurrency-text.ts'
 import { useUi, type Selection } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { placeOf } from '../../../view-model/scene/spacetime/places.ts'
+import { getEventNode } from '../../../view-model/scene/spacetime/event-lanes.ts'
 import { frontierOf } from '../frontier.ts'
 import { SpaceTimeChart } from './SpaceTimeChart.tsx'
 import { strings } from './strings.ts'
@@ -25,7 +25,7 @@ export function SpaceTimeView({ isWhole }: { isWhole: boolean }) {
   const { version } = usePlayerState()
   const { timeline, plan } = player.run()
   const frontier = frontierOf(player)
-  const chronicle = chronicleOf(timeline, frontier)
+  const chronicle = getDiagramModel(timeline, frontier)
   const [learnt, learnMore] = useReducer((times: number) => times + 1, 0)
   const { step } = chronicle
   useEffect(() => {
@@ -39,7 +39,7 @@ export function SpaceTimeView({ isWhole }: { isWhole: boolean }) {
   const [hovered, setHovered] = useState<number>()
   const wanted = chosen?.selection === selection ? chosen?.id : eventOf(selection, chronicle)
   const selected = wanted !== undefined && wanted < chronicle.order.size ? wanted : undefined
-  const cone = selected === undefined ? undefined : coneOf(chronicle, selected)
+  const cone = selected === undefined ? undefined : getCausalCone(chronicle, selected)
   const onSelect = (id: number | undefined) => {
     const event = timeline.trace[id ?? -1]
     if (event) {
@@ -65,11 +65,11 @@ export function SpaceTimeView({ isWhole }: { isWhole: boolean }) {
       >
         <p className="spacetime-words" aria-live="polite">
           {told ? (
-            narrate(told, { plan, trace: timeline.trace })
+            narrateEvent(told, { plan, trace: timeline.trace })
           ) : (
             <span className="text-muted">{strings.chooseAnEvent()}</span>
           )}
-          {isSelected && <span className="text-muted"> {concurrencyText(chronicle, cone)}</span>}
+          {isSelected && <span className="text-muted"> {describeConcurrentEvents(chronicle, cone)}</span>}
         </p>
       </SpaceTimeChart>
     </div>
@@ -88,7 +88,7 @@ function selectionOf(event: TraceEvent, { plan }: DiagramModel): Selection | nul
     case 'return':
       return { kind: 'op', id: event.op }
     default: {
-      const id = placeOf(event, plan.script)
+      const id = getEventNode(event, plan.script)
       return id === undefined ? null : { kind: 'node', id }
     }
   }
@@ -107,7 +107,7 @@ function showEvent(player: Player, chronicle: DiagramModel, event: TraceEvent): 
 function eventOf(selection: Selection | null, { arrows, trace }: DiagramModel): number | undefined {
   switch (selection?.kind) {
     case 'message':
-      return arrows.withBirth(selection.birth)?.id
+      return arrows.findByMessageId(selection.birth)?.id
     case 'op':
       return trace.find((event) => event.kind === 'call' && event.op.id === selection.id)?.id
     default:

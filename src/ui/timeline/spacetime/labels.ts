@@ -1,6 +1,6 @@
 import { textWidth } from '../../stage/draw/text-measure.ts'
 import type { Lettering, Pen } from './pen.ts'
-import { overlap, type Point, type Rect } from '../../../view-model/scene/layout/geometry.ts'
+import { rectsOverlap, type Point, type Rect } from '../../../view-model/scene/layout/geometry.ts'
 
 interface Label {
   readonly words: string
@@ -35,7 +35,7 @@ export class Labels {
   }
 
   private isFree(rect: Rect): boolean {
-    return this.taken.every((other) => !overlap(other, rect))
+    return this.taken.every((other) => !rectsOverlap(other, rect))
   }
 }
 

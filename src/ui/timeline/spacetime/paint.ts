@@ -89,7 +89,7 @@ const isAlike = (before: Picture, { now, sheet, chronicle }: Picture, step: numb
 /** A new name on a lane, a new partition, another danger: these change what was painted long ago. */
 const signatureOf = ({ chronicle, endangered, isFar }: Picture): readonly unknown[] => [
   isFar,
-  chronicle.changes,
-  chronicle.splits,
+  chronicle.roleChanges,
+  chronicle.partitions,
   endangered,
 ]

@@ -1,9 +1,9 @@
-import { nameOf } from '../../../view-model/scene/display-names.ts'
-import { pillOf, pillText } from '../../../view-model/scene/node-face.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { getMessageLabel, formatMessageLabel } from '../../../view-model/scene/protocol-view-cache.ts'
 import { rectAround, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { Arrow } from '../../../view-model/scene/spacetime/arrows.ts'
-import { cornersOf } from '../../../view-model/scene/spacetime/coordinates.ts'
-import { lookAt, spansOf } from '../../../view-model/scene/spacetime/spans.ts'
+import type { MessageArrow } from '../../../view-model/scene/spacetime/message-arrows.ts'
+import { getArrowPoints } from '../../../view-model/scene/spacetime/coordinates.ts'
+import { getLaneStateAt, getLaneSpans } from '../../../view-model/scene/spacetime/lane-spans.ts'
 import { endings, pause } from '../../stage/draw/glyphs.ts'
 import type { Labels } from './labels.ts'
 import type { Palette } from './palette.ts'
@@ -11,7 +11,7 @@ import { outlineOf, type Pen, type Stroke } from './pen.ts'
 import { FADED, unitOf, type Picture } from './picture.ts'
 
 interface Drawn {
-  readonly arrow: Arrow
+  readonly arrow: MessageArrow
   readonly corners: readonly Point[]
   readonly routine: boolean
   readonly color: string
@@ -34,31 +34,31 @@ export function paintArrows(pen: Pen, picture: Picture, labels: Labels): void {
     paintAll(
       pen,
       picture,
-      drawn.filter(({ arrow }) => !cone.isLit(arrow)),
+      drawn.filter(({ arrow }) => !cone.includesArrow(arrow)),
     )
     pen.fade(1)
     paintAll(
       pen,
       picture,
-      drawn.filter(({ arrow }) => cone.isLit(arrow)),
+      drawn.filter(({ arrow }) => cone.includesArrow(arrow)),
     )
   }
   if (!isCrowd) nameThem(picture, labels, all)
 }
 
-function drawnOf({ chronicle, sheet, now, palette }: Picture, arrows: readonly Arrow[]): readonly Drawn[] {
+function drawnOf({ chronicle, sheet, now, palette }: Picture, arrows: readonly MessageArrow[]): readonly Drawn[] {
   const { plan } = chronicle
-  const spans = spansOf(chronicle.changes)
+  const spans = getLaneSpans(chronicle.roleChanges)
   const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
-  const colorOf = ({ birth: { from, to }, sentAt }: Arrow): string => {
+  const colorOf = ({ messageId: { from, to }, sentAt }: MessageArrow): string => {
     if (clients.has(from) || clients.has(to)) return palette.client
-    const kind = lookAt(spans.get(from), sentAt)?.kind
+    const kind = getLaneStateAt(spans.get(from), sentAt)?.kind
     return kind === 'leader' || kind === 'candidate' ? palette[kind] : palette.follower
   }
   return arrows.flatMap((arrow): Drawn[] => {
-    const corners = cornersOf(arrow, sheet, now)
+    const corners = getArrowPoints(arrow, sheet, now)
     if (corners.length === 0) return []
-    const { routine } = pillOf(plan.protocol, arrow.message)
+    const { routine } = getMessageLabel(plan.protocol, arrow.message)
     return [{ arrow, corners, routine, color: colorOf(arrow) }]
   })
 }
@@ -80,10 +80,16 @@ function paintAll(pen: Pen, picture: Picture, drawn: readonly Drawn[]): void {
   for (const each of drawn) paintEnd(pen, picture, each)
 }
 
-function strokeOf({ end }: Arrow, routine: boolean, color: string, palette: Palette, isSelected: boolean): Stroke {
+function strokeOf(
+  { end }: MessageArrow,
+  routine: boolean,
+  color: string,
+  palette: Palette,
+  isSelected: boolean,
+): Stroke {
   const widthPx = (routine ? 0.75 : 1.75) + (isSelected ? 1.75 : 0)
-  if (!end || end.how === 'arrived') return { color: routine && !isSelected ? palette.border : color, widthPx }
-  return { color: lossColor(end.how, palette), widthPx, dash: [2, 4] }
+  if (!end || end.outcome === 'arrived') return { color: routine && !isSelected ? palette.border : color, widthPx }
+  return { color: lossColor(end.outcome, palette), widthPx, dash: [2, 4] }
 }
 
 const lossColor = (how: keyof typeof endings, palette: Palette): string =>
@@ -97,7 +103,7 @@ function paintHeads(pen: Pen, picture: Picture, drawn: readonly Drawn[]): void {
   const heads = new Map<string, (readonly Point[])[]>()
   const size = HEAD_PX * unitOf(picture)
   for (const { arrow, corners, routine, color } of drawn) {
-    if (arrow.end?.how !== 'arrived') continue
+    if (arrow.end?.outcome !== 'arrived') continue
     const fill = routine ? palette.border : color
     const own = heads.get(fill) ?? []
     heads.set(fill, own)
@@ -123,13 +129,13 @@ function paintEnd(pen: Pen, picture: Picture, { arrow, corners, routine, color }
   const { end, heldAt } = arrow
   const at = corners.at(-1)
   const unit = unitOf(picture)
-  if (!at || end?.how === 'arrived' || (picture.isFar && routine)) return
+  if (!at || end?.outcome === 'arrived' || (picture.isFar && routine)) return
   if (end) {
-    const stroke: Stroke = { color: lossColor(end.how, palette), widthPx: 1.5 }
+    const stroke: Stroke = { color: lossColor(end.outcome, palette), widthPx: 1.5 }
     const scale = (routine || picture.isFar ? 0.34 : 0.5) * unit
-    const { outline, sign } = endings[end.how]
-    pen.sign(outline, at, scale, palette.bg, end.how === 'lost' ? { ...stroke, dash: [0.1, 3] } : stroke)
-    pen.sign(sign, at, scale, undefined, { ...stroke, widthPx: end.how === 'lost' ? 2.5 : 1.75 })
+    const { outline, sign } = endings[end.outcome]
+    pen.sign(outline, at, scale, palette.bg, end.outcome === 'lost' ? { ...stroke, dash: [0.1, 3] } : stroke)
+    pen.sign(sign, at, scale, undefined, { ...stroke, widthPx: end.outcome === 'lost' ? 2.5 : 1.75 })
     return
   }
   const [, hold] = corners
@@ -145,20 +151,20 @@ function paintEnd(pen: Pen, picture: Picture, { arrow, corners, routine, color }
 function nameThem({ chronicle, sheet, palette, px, cone }: Picture, labels: Labels, drawn: readonly Drawn[]): void {
   const { plan } = chronicle
   const named = drawn
-    .filter(({ arrow, routine }) => arrow.end && !routine && (!cone || cone.isLit(arrow)))
+    .filter(({ arrow, routine }) => arrow.end && !routine && (!cone || cone.includesArrow(arrow)))
     .toSorted((a, b) => (a.arrow.end?.id ?? 0) - (b.arrow.end?.id ?? 0))
-  if (sheet.pitch < px * 2.6) return
+  if (sheet.laneSpacing < px * 2.6) return
   for (const { arrow, corners } of named) {
     const [from, to] = [corners[0], corners[1]]
-    const isAcross = from && to && Math.abs(to.y - from.y) > sheet.pitch * 0.9
+    const isAcross = from && to && Math.abs(to.y - from.y) > sheet.laneSpacing * 0.9
     if (!isAcross) continue
-    const share = sheet.pitch / 2 / Math.abs(to.y - from.y)
+    const share = sheet.laneSpacing / 2 / Math.abs(to.y - from.y)
     const places = [share, 1 - share].map((along) => ({
       x: from.x + (to.x - from.x) * along + 5,
       y: from.y + (to.y - from.y) * along + px * 0.3,
     }))
     labels.put(
-      pillText(plan.protocol, arrow.message, (id) => nameOf(plan, id)),
+      formatMessageLabel(plan.protocol, arrow.message, (id) => getNodeName(plan, id)),
       places,
       {
         px: px - 1,

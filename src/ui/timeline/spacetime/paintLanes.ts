@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { timeText } from '../../../view-model/scene/display-names.ts'
-import { upText } from '../../../view-model/scene/nodes.ts'
-import { yOf } from '../../../view-model/scene/spacetime/coordinates.ts'
-import { spansOf, type LaneLook, type Span } from '../../../view-model/scene/spacetime/spans.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { formatNodeStatus } from '../../../view-model/scene/node-model.ts'
+import { getLaneY } from '../../../view-model/scene/spacetime/coordinates.ts'
+import { getLaneSpans, type LaneState, type LaneSpan } from '../../../view-model/scene/spacetime/lane-spans.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { tickEvery } from '../pane/axis.ts'
 import type { Labels } from './labels.ts'
@@ -14,13 +14,13 @@ import { strings } from './strings.ts'
 /** A lane per node: what it was, by colour, by stroke and in words; and its own clock, where that is wrong. */
 export function paintLanes(pen: Pen, picture: Picture, labels: Labels): void {
   const { chronicle, sheet } = picture
-  const spans = spansOf(chronicle.changes)
+  const spans = getLaneSpans(chronicle.roleChanges)
   for (const node of sheet.lanes) {
-    const y = yOf(sheet, node)
+    const y = getLaneY(sheet, node)
     if (y === undefined) continue
     for (const [i, span] of (spans.get(node) ?? []).entries()) {
       paintSpan(pen, picture, node, y, span)
-      if (i > 0 || span.look.kind !== 'client') nameSpan(picture, labels, node, y, span)
+      if (i > 0 || span.state.kind !== 'client') nameSpan(picture, labels, node, y, span)
     }
     paintClock(pen, picture, labels, node, y)
   }
@@ -33,7 +33,7 @@ function paintSpan(
   { sheet, palette, now, cone }: Picture,
   node: NodeId,
   y: number,
-  { from, to, look }: Span,
+  { from, to, state: look }: LaneSpan,
 ): void {
   const line = (begin: number, end: number) => {
     const left = Math.max(sheet.left, Math.max(from, begin) * sheet.scale)
@@ -41,7 +41,7 @@ function paintSpan(
     if (right <= left) return
     pen.lines([segment(left, y, right, y)], strokeOf(look, palette))
   }
-  const known = cone?.reachOf(node)
+  const known = cone?.boundsOf(node)
   pen.fade(known ? FADED : 1)
   line(0, Infinity)
   if (!known) return
@@ -50,7 +50,7 @@ function paintSpan(
   line(known.from, Infinity)
 }
 
-function strokeOf({ kind, up, stale }: LaneLook, palette: Palette): Stroke {
+function strokeOf({ kind, up, stale }: LaneState, palette: Palette): Stroke {
   if (up === 'down') return { color: palette.border, widthPx: 1.5, dash: [2, 6] }
   if (up === 'paused') return { color: palette.ink, widthPx: 2.5, dash: [1, 7] }
   switch (kind) {
@@ -70,7 +70,7 @@ function nameSpan(
   labels: Labels,
   node: NodeId,
   y: number,
-  { from, to, look }: Span,
+  { from, to, state: look }: LaneSpan,
 ): void {
   const [left, right] = [from * sheet.scale, Math.min(to, now) * sheet.scale]
   if (right < sheet.left || left > sheet.right) return
@@ -78,17 +78,18 @@ function nameSpan(
   // What is over must have lasted as long as its name is; what lasts has room yet.
   const isShort = to !== Infinity && right - left < words.length * px * 0.5
   if (words === '' || isShort) return
-  const known = cone?.reachOf(node)
+  const known = cone?.boundsOf(node)
   const isLit = !known || from < known.until || to > known.from
   const lettering = { px, color, weight, halo: palette.bg }
   const share = isLit ? 1 : FADED * 2
   labels.put(words, [{ x: left + 5, y: y - 6 }], lettering, share)
-  const hasRoom = right - sheet.again > words.length * px
-  if (left < sheet.again && hasRoom) labels.put(words, [{ x: sheet.again + 5, y: y - 6 }], lettering, share)
+  const hasRoom = right - sheet.repeatLabelX > words.length * px
+  if (left < sheet.repeatLabelX && hasRoom)
+    labels.put(words, [{ x: sheet.repeatLabelX + 5, y: y - 6 }], lettering, share)
 }
 
-function wordsOf({ kind, up, label, stale }: LaneLook, palette: Palette) {
-  if (up !== 'up') return { words: upText(up), color: palette.muted, weight: 700 as const }
+function wordsOf({ kind, up, label, stale }: LaneState, palette: Palette) {
+  if (up !== 'up') return { words: formatNodeStatus(up), color: palette.muted, weight: 700 as const }
   const role = translate(label)
   if (kind === 'leader')
     return { words: stale ? strings.stale({ role }) : role, color: palette.leader, weight: 700 as const }
@@ -115,7 +116,7 @@ function paintClock(
     { color: palette.ink, widthPx: 1.25 },
   )
   for (const [i, { wall }] of ticks.entries()) {
-    const words = timeText(wall, chronicle.plan, tickEvery(sheet.scale))
+    const words = formatTime(wall, chronicle.plan, tickEvery(sheet.scale))
     labels.put(words, [{ x: (xs[i] ?? 0) + 3, y: y + px + 1 }], {
       px: px - 1,
       color: palette.muted,

@@ -1,7 +1,7 @@
 import { isSelfCrash, type TraceEvent } from '../../../core/engine/trace.ts'
-import { requestText } from '../../../view-model/scene/requests.ts'
+import { formatRequest } from '../../../view-model/scene/format-requests.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import { yOf } from '../../../view-model/scene/spacetime/coordinates.ts'
+import { getLaneY } from '../../../view-model/scene/spacetime/coordinates.ts'
 import type { Labels } from './labels.ts'
 import type { Pen } from './pen.ts'
 import { FADED, unitOf, type Picture } from './picture.ts'
@@ -14,7 +14,7 @@ export function paintMarks(pen: Pen, picture: Picture, labels: Labels): void {
   // The words of a lost write may reach far.
   const left = endangered.size > 0 ? sheet.left : fresh
   for (const { event, node } of chronicle.marksBetween((left - 20) / scale, (right + 20) / scale)) {
-    const y = yOf(sheet, node)
+    const y = getLaneY(sheet, node)
     if (y === undefined || event.at > picture.now) continue
     if (isFar && !standsOut(event, picture)) continue
     const relation = cone?.relationOf(event.id)
@@ -51,7 +51,7 @@ function paintMark(pen: Pen, picture: Picture, event: TraceEvent, at: Point, lab
         pen.sign(octagon, at, 8 * unit, lost, { color: bg, widthPx: 1.5 })
         const call = chronicle.trace.find((each) => each.kind === 'call' && each.op.id === event.op)
         if (call?.kind !== 'call') return
-        const words = strings.acknowledged({ request: requestText(call.op, chronicle.plan) })
+        const words = strings.acknowledged({ request: formatRequest(call.op, chronicle.plan) })
         const places = [
           { x: at.x + 11 * unit, y: at.y - 6 },
           { x: at.x + 11 * unit, y: at.y + px + 3 },

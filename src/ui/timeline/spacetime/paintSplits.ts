@@ -1,7 +1,7 @@
-import { sideText } from '../../../view-model/scene/display-names.ts'
+import { formatSideName } from '../../../view-model/scene/display-names.ts'
 import type { Point, Rect } from '../../../view-model/scene/layout/geometry.ts'
-import { yOf, type DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
-import type { Split } from '../../../view-model/scene/fault-intervals.ts'
+import { getLaneY, type DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
+import type { PartitionInterval } from '../../../view-model/scene/fault-intervals.ts'
 import type { Labels } from './labels.ts'
 import { outlineOf, segment, type Pen } from './pen.ts'
 import type { Picture } from './picture.ts'
@@ -11,10 +11,10 @@ const HATCH_PX = 8
 
 /** Who was on which side: lanes of one side are hatched one way, those of the other the other way. A cut leaves its ground white. */
 export function paintSplits(pen: Pen, { chronicle, sheet, now, palette, fresh }: Picture): void {
-  for (const split of chronicle.splits) {
+  for (const split of chronicle.partitions) {
     for (const [i, side] of split.sides.entries()) {
       for (const node of side) {
-        const y = yOf(sheet, node)
+        const y = getLaneY(sheet, node)
         const box = boxOf(split, { ...sheet, left: fresh }, now, y ?? Infinity)
         if (y === undefined || box.right <= box.left) continue
         const isEven = i % 2 === 0
@@ -25,7 +25,7 @@ export function paintSplits(pen: Pen, { chronicle, sheet, now, palette, fresh }:
     const edges = [split.from, split.to].filter((at) => at <= now).map((at) => at * sheet.scale)
     const boxes = split.sides
       .flat()
-      .flatMap((node) => yOf(sheet, node) ?? [])
+      .flatMap((node) => getLaneY(sheet, node) ?? [])
       .map((y) => boxOf(split, sheet, now, y))
     const top = Math.min(...boxes.map((box) => box.top))
     const bottom = Math.max(...boxes.map((box) => box.bottom))
@@ -36,14 +36,14 @@ export function paintSplits(pen: Pen, { chronicle, sheet, now, palette, fresh }:
 
 /** As on the stage; of a cut both ends have its word. */
 export function nameSides({ chronicle, sheet, palette, px, now }: Picture, labels: Labels): void {
-  for (const { from, to, sides, isCut } of chronicle.splits) {
+  for (const { from, to, sides, isCut } of chronicle.partitions) {
     const x = from * sheet.scale + 5
     const isShort = (Math.min(to, now) - from) * sheet.scale < px * 5
     if (isShort || from > now || x < sheet.left - px * 5 || x > sheet.right) continue
     for (const [i, [node = '']] of sides.entries()) {
-      const y = yOf(sheet, node)
+      const y = getLaneY(sheet, node)
       if (y === undefined) continue
-      const words = isCut ? strings.cut() : sideText(i)
+      const words = isCut ? strings.cut() : formatSideName(i)
       const lettering = { px, color: palette.muted, weight: 600, halo: palette.bg } as const
       labels.put(words, [{ x, y: y + px + 2 }], lettering)
     }
@@ -51,8 +51,8 @@ export function nameSides({ chronicle, sheet, palette, px, now }: Picture, label
 }
 
 const boxOf = (
-  { from, to }: Split,
-  { scale, left, right, pitch, lanes }: DiagramCoordinates,
+  { from, to }: PartitionInterval,
+  { scale, left, right, laneSpacing: pitch, lanes }: DiagramCoordinates,
   now: number,
   y: number,
 ): Rect => ({

@@ -1,8 +1,8 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
-import type { Cone } from '../../../view-model/scene/spacetime/causal-cone.ts'
+import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import type { DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
-import type { Risks } from '../../../view-model/scene/node-storage.ts'
+import type { WriteRisks } from '../../../view-model/scene/node-storage.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { AtRiskWrites } from '../../state/at-risk-writes.ts'
 import { frontierOf } from '../frontier.ts'
@@ -22,9 +22,9 @@ export interface Picture {
   /** Of letters, in pixels; signs are as large in proportion. */
   readonly px: number
   /** What is selected, with its past and its future; the rest fades. */
-  readonly cone: Cone | undefined
+  readonly cone: CausalCone | undefined
   /** Acknowledged writes that may be lost, or are. */
-  readonly endangered: Risks
+  readonly endangered: WriteRisks
 }
 
 /** Messages for each pixel of time. */
@@ -48,7 +48,7 @@ export function pictureOf(
 }
 
 /** How large signs are: letters of 13 pixels have signs of their own size; where lanes are close, signs are smaller. */
-export const unitOf = ({ px, sheet }: Picture): number => Math.min(px / 13, sheet.pitch / 26)
+export const unitOf = ({ px, sheet }: Picture): number => Math.min(px / 13, sheet.laneSpacing / 26)
 
 /** What fades because something else is selected. */
 export const FADED = 0.16

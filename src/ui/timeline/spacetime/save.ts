@@ -1,5 +1,5 @@
-import { nameOf, timeText } from '../../../view-model/scene/display-names.ts'
-import { yOf } from '../../../view-model/scene/spacetime/coordinates.ts'
+import { getNodeName, formatTime } from '../../../view-model/scene/display-names.ts'
+import { getLaneY } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { tickEvery, ticks, type Sizes } from '../pane/axis.ts'
 import { textWidth } from '../../stage/draw/text-measure.ts'
@@ -26,15 +26,15 @@ const AIR_PX = 12
 function frame(pen: SvgPen, { sheet, palette, px, chronicle }: Picture, { names, axis }: Sizes, width: number) {
   const { plan } = chronicle
   for (const node of sheet.lanes) {
-    const at = { x: AIR_PX, y: (yOf(sheet, node) ?? 0) + px * 0.35 }
-    pen.text(nameOf(plan, node), at, { px: px + 1, color: palette.ink, weight: 600 })
+    const at = { x: AIR_PX, y: (getLaneY(sheet, node) ?? 0) + px * 0.35 }
+    pen.text(getNodeName(plan, node), at, { px: px + 1, color: palette.ink, weight: 600 })
   }
-  const y = sheet.lanes.length * sheet.pitch
+  const y = sheet.lanes.length * sheet.laneSpacing
   pen.lines([segment(names, y, width, y)], { color: palette.line, widthPx: 1 })
   for (const at of ticks({ scale: sheet.scale, origin: 0, left: sheet.left, right: sheet.right })) {
     const x = names + at * sheet.scale - sheet.left
     pen.lines([segment(x, y, x, y + axis - 4)], { color: palette.border, widthPx: 1 })
-    const words = timeText(at, plan, tickEvery(sheet.scale))
+    const words = formatTime(at, plan, tickEvery(sheet.scale))
     if (x + textWidth(words, px) + AIR_PX > width) continue
     pen.text(words, { x: x + 4, y: y + axis - 6 }, { px, color: palette.muted, weight: 400 })
   }
@@ -47,7 +47,7 @@ export async function svgOf(player: Player, { sizes, theme, ...shown }: Shown): 
   const { sheet, palette, chronicle } = picture
   const { names, axis } = sizes
   const width = Math.ceil(names + sheet.right - sheet.left + AIR_PX)
-  const height = Math.ceil(sheet.lanes.length * sheet.pitch + axis + AIR_PX)
+  const height = Math.ceil(sheet.lanes.length * sheet.laneSpacing + axis + AIR_PX)
   const [around, within] = [new SvgPen(), new SvgPen()]
   frame(around, picture, sizes, width)
   paint(within, picture)

@@ -1,5 +1,5 @@
 import { useId, type ReactNode } from 'react'
-import { nameOf } from '../../../view-model/scene/display-names.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import type { StepFilter } from '../../../runtime/player/stepping.ts'
 import { Button } from '../../components/Button.tsx'
 import { Icon } from '../../components/Icon.tsx'
@@ -88,7 +88,7 @@ function StepOfNode() {
   const selection = useUi((ui) => ui.selection)
   if (selection?.kind !== 'node') return <Step name={strings.eventOfNode()} />
   const { id: node } = selection
-  return <Step stride={{ node }} name={strings.eventOf({ node: nameOf(plan, node) })} />
+  return <Step stride={{ node }} name={strings.eventOf({ node: getNodeName(plan, node) })} />
 }
 
 function LoopGroup() {

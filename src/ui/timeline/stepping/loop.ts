@@ -1,7 +1,7 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { LoopInterval } from '../../../runtime/player/session.ts'
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { strings } from './strings.ts'
 
 export type Edge = 'from' | 'to'
@@ -25,5 +25,5 @@ export function loopHere(player: Player, edge: Edge): void {
 export function loopText(player: Player): string {
   const { loop } = player.getState()
   const { plan } = player.run()
-  return loop ? strings.stretch({ from: timeText(loop.from, plan), to: timeText(loop.to, plan) }) : ''
+  return loop ? strings.stretch({ from: formatTime(loop.from, plan), to: formatTime(loop.to, plan) }) : ''
 }

@@ -3,8 +3,8 @@ import { fitted, textWidth } from '../../stage/draw/text-measure.ts'
 import { wrapped } from '../../stage/draw/wrap.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { StripSpec } from '../../../view-model/essay/figure.ts'
-import { commas } from '../../../view-model/scene/display-names.ts'
-import { isPhone, TEXT, type Box } from '../../../view-model/scene/layout/sizes.ts'
+import { joinWithCommas } from '../../../view-model/scene/display-names.ts'
+import { isPhone, LABEL_FONT_PX, type StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { tickEvery } from '../pane/axis.ts'
 import type { Bar, Strip, StripLane } from './strip.ts'
 import { lengthText, unitFor } from './units.ts'
@@ -28,9 +28,9 @@ const [MARGIN, TITLE, AXIS, MOST_PITCH, MOST_BAR] = [0.9, 2, 2.2, 4, 2.1]
 const NAMES = 0.22
 
 /** Replaces what is in the element by the strip, which stands in the middle of the box. Each lane has its node's id as `data-node`. */
-export function drawStrip(svg: SVGSVGElement, strip: Strip, spec: StripSpec, box: Box): void {
+export function drawStrip(svg: SVGSVGElement, strip: Strip, spec: StripSpec, box: StageBox): void {
   const { extent, groups } = strip
-  const px = (isPhone(box) ? TEXT - 1 : TEXT + 1) * box.scale
+  const px = (isPhone(box) ? LABEL_FONT_PX - 1 : LABEL_FONT_PX + 1) * box.scale
   const lanes = groups.flatMap((group) => group.lanes)
   const fixed = (AXIS + TITLE * groups.filter(({ title }) => title !== '').length) * px
   const rows = rowsOf(lanes)
@@ -122,7 +122,7 @@ function drawLane(layer: SvgNode, lane: StripLane, y: number, { extent: [from, t
   const told = [...new Set(bars.map(({ text }) => text))].filter((text) => text !== '').slice(0, 3)
   const group = layer.add('g', 'strip-lane').moveTo(0, y).set('role', 'img')
   group.setAll({ 'data-node': lane.node ?? '', 'data-client': String(lane.isClient) })
-  group.set('aria-label', told.length > 0 ? strings.lane({ name: lane.name, bars: commas(told) }) : lane.name)
+  group.set('aria-label', told.length > 0 ? strings.lane({ name: lane.name, bars: joinWithCommas(told) }) : lane.name)
   const room = left - 1.5 * MARGIN * px
   const lines = wrapped(lane.name, (line) => textWidth(line, px) <= room, 2)
   for (const [i, line] of lines.entries()) {

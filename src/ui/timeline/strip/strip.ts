@@ -4,10 +4,10 @@ import { getRoleChanges } from '../../../core/engine/role-history.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { StripSpec } from '../../../view-model/essay/figure.ts'
 import { getStripLaneNodes, getNumberAtPath } from '../../../view-model/essay/figure-scenario.ts'
-import { lastingIn, splitsIn } from '../../../view-model/scene/fault-intervals.ts'
-import { logBookOf } from '../../../view-model/scene/logs/merged-log.ts'
-import { calledIn, roleText, upText } from '../../../view-model/scene/nodes.ts'
-import { spansOf, type Span } from '../../../view-model/scene/spacetime/spans.ts'
+import { getFaultIntervals, getPartitionIntervals } from '../../../view-model/scene/fault-intervals.ts'
+import { getMergedLog } from '../../../view-model/scene/logs/merged-log.ts'
+import { getRoleAlias, formatRole, formatNodeStatus } from '../../../view-model/scene/node-model.ts'
+import { getLaneSpans, type LaneSpan } from '../../../view-model/scene/spacetime/lane-spans.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { callsOf, type Call } from '../lanes/calls.ts'
 import type { Extent } from '../pane/axis.ts'
@@ -67,7 +67,7 @@ export function stripOf(run: Run, spec: StripSpec): Strip {
   const played: Extent = [from, Math.min(extent[1], plan.endsAt)]
   const jobs = spec.queues ? undefined : jobsOf(timeline, servers, played)
   const queues = spec.queues ? queuesOf(timeline, servers, played) : undefined
-  const spans = spansOf(getRoleChanges(timeline, end))
+  const spans = getLaneSpans(getRoleChanges(timeline, end))
   const lanes = shown.map(({ id, name, client }): StripLane => {
     const bars = client
       ? waitsOf(calls.get(id) ?? [], refused, plan, spec)
@@ -92,13 +92,15 @@ function versusOf({ scenario }: Plan, spec: StripSpec): readonly StripLane[] {
 
 /** A lane for the network, if it was ever cut. */
 function cutsOf({ timeline, plan }: Run, end: Moment): readonly StripLane[] {
-  const bars = splitsIn(lastingIn(timeline, timeline.traceCount(end))).map(({ from, to }): Bar => ({
-    from,
-    to: Math.min(to, plan.endsAt),
-    is: 'off',
-    text: strings.cut(),
-    isTold: true,
-  }))
+  const bars = getPartitionIntervals(getFaultIntervals(timeline, timeline.traceCount(end))).map(
+    ({ from, to }): Bar => ({
+      from,
+      to: Math.min(to, plan.endsAt),
+      is: 'off',
+      text: strings.cut(),
+      isTold: true,
+    }),
+  )
   return bars.length > 0 ? [{ node: undefined, name: strings.line(), isClient: false, bars, dots: [] }] : []
 }
 
@@ -138,21 +140,21 @@ function waitsOf(
 
 /** That a server leads is shown only where it has no work to show. */
 function doingsOf(
-  spans: readonly Span[],
+  spans: readonly LaneSpan[],
   jobs: readonly Job[],
   { scenario, endsAt }: Plan,
   spec: StripSpec,
 ): readonly Bar[] {
-  const isNamed = ({ look }: Span) => spec.while?.includes(look.label) ?? false
+  const isNamed = ({ state: look }: LaneSpan) => spec.while?.includes(look.label) ?? false
   const first = spans.find(isNamed)
-  const called = (role: string): string => calledIn(scenario.stage ?? {}, role)
+  const called = (role: string): string => getRoleAlias(scenario.stage ?? {}, role)
   const roles = spans.flatMap((span): readonly Bar[] => {
-    const { from, look } = span
+    const { from, state: look } = span
     const to = Math.min(span.to, endsAt)
     if (isNamed(span)) return [{ from, to, is: 'works', text: lengthText(to - from, spec), isTold: span === first }]
-    if (look.up !== 'up') return [{ from, to, is: 'off', text: called(upText(look.up)), isTold: true }]
+    if (look.up !== 'up') return [{ from, to, is: 'off', text: called(formatNodeStatus(look.up)), isTold: true }]
     const leads = look.kind === 'leader' && jobs.length === 0
-    return leads ? [{ from, to, is: 'leads', text: called(roleText({ label: look.label, epoch: 0 })) }] : []
+    return leads ? [{ from, to, is: 'leads', text: called(formatRole({ label: look.label, epoch: 0 })) }] : []
   })
   return [...roles, ...jobs.map((job): Bar => ({ ...job, is: 'works' }))]
 }
@@ -160,7 +162,7 @@ function doingsOf(
 /** The servers twice: as their logs have it, each by its own clock and silent about its own death; and as it was. */
 function byClocks({ timeline, plan }: Run, lanes: readonly StripLane[]): Strip['groups'] {
   const { trace } = timeline
-  const lines = logBookOf(timeline).linesAt(timeline.momentAt(plan.endsAt), 'cause')
+  const lines = getMergedLog(timeline).linesAt(timeline.momentAt(plan.endsAt), 'cause')
   const both = lanes
     .filter(({ isClient }) => !isClient)
     .map((lane) => {

@@ -1,7 +1,7 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Item } from '../../../core/engine/visuals.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
-import { placesOf } from '../../../view-model/scene/node-face.ts'
+import { getCollections } from '../../../view-model/scene/protocol-view-cache.ts'
 
 /** One thing that a server had at work, from when to when. */
 export interface Job {
@@ -70,7 +70,7 @@ const queuesAt = (timeline: Timeline, servers: ReadonlySet<NodeId>, at: Micros) 
     .nodes.filter(({ state: now }) => servers.has(now.id))
     .map(({ state: now }) => ({
       now,
-      queue: placesOf(timeline.plan.protocol, now).find(({ as }) => as === 'queue'),
+      queue: getCollections(timeline.plan.protocol, now).find(({ as }) => as === 'queue'),
     }))
 
 const evenly = (from: Micros, to: Micros, steps: number): readonly Micros[] =>

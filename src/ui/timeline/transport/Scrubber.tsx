@@ -1,5 +1,5 @@
 import { useEffect, useRef, type PointerEvent } from 'react'
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { lazily } from '../../components/lazy-component.tsx'
 import { lookTogether } from '../../state/throttled-subscribe.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
@@ -32,7 +32,7 @@ export function Scrubber({ isBare }: { isBare: boolean }) {
       const longest = Math.max(shared, ...plan.nodes.map(({ name }) => name.length))
       slider.style.setProperty('--letters', String(longest))
       slider.setAttribute('aria-valuenow', String(Math.round(at / 1000)))
-      slider.setAttribute('aria-valuetext', timeText(at, plan))
+      slider.setAttribute('aria-valuetext', formatTime(at, plan))
     }
     place()
     return lookTogether(player, place)

@@ -1,5 +1,5 @@
 import { useRef, type ReactNode } from 'react'
-import { timeText } from '../../../view-model/scene/display-names.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { Button } from '../../components/Button.tsx'
 import { Icon } from '../../components/Icon.tsx'
 import { lazily } from '../../components/lazy-component.tsx'
@@ -102,13 +102,13 @@ function Now() {
   const text = useRef<HTMLSpanElement>(null)
   usePlayheadEffect(() => {
     const line = text.current?.firstChild
-    const now = timeText(player.getState().at, player.run().plan)
+    const now = formatTime(player.getState().at, player.run().plan)
     if (line && line.nodeValue !== now) line.nodeValue = now
   })
   return (
     <div className="timeline-now">
       <span ref={text} title={strings.observerTime()}>
-        {timeText(0, player.run().plan)}
+        {formatTime(0, player.run().plan)}
       </span>
     </div>
   )

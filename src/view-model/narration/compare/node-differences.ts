@@ -4,11 +4,11 @@ import type { Moment } from '../../../core/engine/timeline.ts'
 import type { NodeView } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { nameOf } from '../../scene/display-names.ts'
-import { faceOf, placesOf } from '../../scene/node-face.ts'
-import { upText } from '../../scene/nodes.ts'
-import { inState } from '../../scene/strings.ts'
-import { offsetText } from '../../scene/units.ts'
+import { getNodeName } from '../../scene/display-names.ts'
+import { getNodeView, getCollections } from '../../scene/protocol-view-cache.ts'
+import { formatNodeStatus } from '../../scene/node-model.ts'
+import { itemStateStrings } from '../../scene/strings.ts'
+import { formatTimeOffset } from '../../scene/format-duration.ts'
 import { strings } from './strings.ts'
 
 /** A labelled property whose displayed value differs between run A and run B. */
@@ -37,7 +37,7 @@ export function diffNodes(a: ComparedRun, b: ComparedRun): readonly NodeDifferen
   return [...ids].flatMap((node) => {
     const isInA = nodesA?.some(({ state }) => state.id === node)
     const differences = diffProperties(getNodeProperties(a, node), getNodeProperties(b, node))
-    const name = nameOf((isInA ? a : b).run.plan, node)
+    const name = getNodeName((isInA ? a : b).run.plan, node)
     return differences.length === 0 ? [] : [{ node, name, differences }]
   })
 }
@@ -54,22 +54,22 @@ function diffProperties(a: Properties, b: Properties): readonly RunDifference[] 
 function getNodeProperties({ run: { plan, timeline }, moment }: ComparedRun, node: NodeId): Properties {
   const view = timeline.worldAt(moment).nodes.find(({ state }) => state.id === node)
   if (!view) return new Map([[strings.state(), strings.nodeMissing()]])
-  const display = faceOf(plan.protocol, view.state)
-  const itemEntries = placesOf(plan.protocol, view.state).flatMap(({ name, items }) =>
+  const display = getNodeView(plan.protocol, view.state)
+  const itemEntries = getCollections(plan.protocol, view.state).flatMap(({ name, items }) =>
     items.map((item, i): [string, string] => [
-      strings.itemLabel({ place: translate(name), column: nameOf(plan, String(item.at ?? i + 1)) }),
-      inState[item.state ?? 'plain']({ text: getItemContent(item) }),
+      strings.itemLabel({ place: translate(name), column: getNodeName(plan, String(item.at ?? i + 1)) }),
+      itemStateStrings[item.state ?? 'plain']({ text: getItemContent(item) }),
     ]),
   )
   return new Map([
     [strings.state(), describeState(view, display.label)],
-    [strings.clock(), view.clock.offset === 0 ? strings.exact() : offsetText(view.clock.offset, plan.protocol)],
+    [strings.clock(), view.clock.offset === 0 ? strings.exact() : formatTimeOffset(view.clock.offset, plan.protocol)],
     ...itemEntries,
   ])
 }
 
 function describeState({ state }: NodeView, label: string): string {
-  const up = upText(state.up)
+  const up = formatNodeStatus(state.up)
   if (state.up === 'down') return up
   return up === '' ? translate(label) : strings.stateAnd({ up, label: translate(label) })
 }

@@ -1,8 +1,8 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
-import { nameOf } from '../../scene/display-names.ts'
-import { forPeople } from '../../scene/narrate.ts'
+import { getNodeName } from '../../scene/display-names.ts'
+import { humanizeText } from '../../scene/narrate.ts'
 import { getObservableState, type ObservableState } from '../counterfactual/observable-state.ts'
 import type { Claim, Finding } from '../counterfactual/claims.ts'
 import { compareResponses } from '../counterfactual/compare-responses.ts'
@@ -94,7 +94,7 @@ function toSummary({ isRescue = false, ...text }: OutcomeText, run: CheckedRun, 
     ...text,
     tone: isWorse ? 'broken' : isBetter ? 'kept' : 'plain',
     broken: violated,
-    ...(why !== undefined && isShort(why) && { why: forPeople(why, run.state.run.plan) }),
+    ...(why !== undefined && isShort(why) && { why: humanizeText(why, run.state.run.plan) }),
   }
 }
 
@@ -125,7 +125,7 @@ function describeFewerSuccesses(
   if (client === undefined) {
     return count === 0 ? strings.noOksOfAll({ other }) : strings.fewerOksOfAll({ times: describeTimes(count), other })
   }
-  const values = { name: nameOf(plan, client), times: describeTimes(count), other }
+  const values = { name: getNodeName(plan, client), times: describeTimes(count), other }
   if (count === 0) return isOver ? strings.noOks(values) : strings.noOksSoFar(values)
   return strings.fewerOks(values)
 }
@@ -145,7 +145,7 @@ function describeGuarantee(run: CheckedRun, other: CheckedRun): OutcomeText | un
     if (!counterpart || verdict.holds === null || counterpart.holds === null || counterpart.holds === verdict.holds)
       continue
     if (!isShort(why)) continue
-    return { text: verdict.holds ? `${translate(verdict.title)}.` : forPeople(why, run.state.run.plan) }
+    return { text: verdict.holds ? `${translate(verdict.title)}.` : humanizeText(why, run.state.run.plan) }
   }
   return undefined
 }

@@ -3,13 +3,13 @@ import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { timeText } from '../../scene/display-names.ts'
+import { formatTime } from '../../scene/display-names.ts'
 import {
   describeIntervention,
   describeInterventions,
-  knobName,
-  knobText,
-  settingText,
+  getKnobName,
+  formatKnobValue,
+  formatKnobValueWithUnit,
 } from '../../scene/intervention-labels.ts'
 import type { RunDifference } from './node-differences.ts'
 import { strings } from './strings.ts'
@@ -28,13 +28,13 @@ export function diffRunSetups(a: Plan, b: Plan): readonly RunDifference[] {
 /** Returns the values of every knob in both runs, including those that are equal. */
 export const pairKnobValues = (a: Plan, b: Plan): readonly RunDifference[] =>
   Object.entries(a.protocol.knobs).map(([id, knob]) => {
-    const text = ({ config }: Plan) => settingText(knob, config[id])
-    return { label: knobName(knob), a: text(a), b: text(b) }
+    const text = ({ config }: Plan) => formatKnobValueWithUnit(knob, config[id])
+    return { label: getKnobName(knob), a: text(a), b: text(b) }
   })
 
 const pairRuleStates = (a: Plan, b: Plan): readonly RunDifference[] =>
   a.protocol.rules.map(({ id, title }) => {
-    const text = ({ config }: Plan) => knobText(config.rules[id] !== false)
+    const text = ({ config }: Plan) => formatKnobValue(config.rules[id] !== false)
     return { label: strings.rule({ rule: translate(title) }), a: text(a), b: text(b) }
   })
 
@@ -42,7 +42,7 @@ const pairRuleStates = (a: Plan, b: Plan): readonly RunDifference[] =>
 function diffScripts(a: Plan, b: Plan): readonly RunDifference[] {
   const uniqueTo = (plan: Plan, other: Plan) =>
     subtractScript(plan.script, other.script).map((intervention) => {
-      const label = strings.script({ time: timeText(msToMicros(intervention.atMs), plan) })
+      const label = strings.script({ time: formatTime(msToMicros(intervention.atMs), plan) })
       const [text, none] = [describeIntervention(intervention, plan), strings.absent()]
       return {
         atMs: intervention.atMs,
@@ -57,7 +57,7 @@ export function describeFork(entry: RunEntry, parent: RunEntry | undefined): str
   if (!parent) return strings.original()
   const what = describeForkCause(entry, parent)
   return entry.forkedAt
-    ? strings.forkedAt({ what, time: timeText(entry.forkedAt, entry.run.plan) })
+    ? strings.forkedAt({ what, time: formatTime(entry.forkedAt, entry.run.plan) })
     : strings.fromTheStart({ what })
 }
 

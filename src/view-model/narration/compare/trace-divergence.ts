@@ -2,8 +2,8 @@ import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
-import { timeText } from '../../scene/display-names.ts'
-import { isTold, narrate } from '../../scene/narrate.ts'
+import { formatTime } from '../../scene/display-names.ts'
+import { isCaptionWorthy, narrateEvent } from '../../scene/narrate.ts'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import { findDivergence, countSharedSteps } from '../../../runtime/player/divergence.ts'
 import type { Run } from '../../../runtime/run.ts'
@@ -57,7 +57,11 @@ export function getDivergenceAt(index: number, a: ViewedTrace, b: ViewedTrace): 
 }
 
 /** Filters to try in order: narrated events, then protocol notes, then any event. */
-const eventFilters: readonly ((event: TraceEvent) => boolean)[] = [isTold, ({ kind }) => kind === 'note', () => true]
+const eventFilters: readonly ((event: TraceEvent) => boolean)[] = [
+  isCaptionWorthy,
+  ({ kind }) => kind === 'note',
+  () => true,
+]
 
 function findDistinctEvents(index: number, a: ViewedTrace, b: ViewedTrace): readonly (NarratedEvent | undefined)[] {
   for (const filter of eventFilters) {
@@ -76,7 +80,7 @@ function narrateAt(index: number, viewed: ViewedTrace): NarratedEvent | undefine
 const toNarrated = (event: TraceEvent, { plan, trace }: ViewedTrace): NarratedEvent => ({
   at: event.at,
   step: event.step,
-  text: narrate(event, { plan, trace }),
+  text: narrateEvent(event, { plan, trace }),
 })
 
 const narrateFrom = (
@@ -151,6 +155,6 @@ export function describeDivergence({ a, b }: TraceDivergence, plan: Plan): reado
   const next = [a, b].flatMap(({ notable, first }) => notable ?? first ?? [])
   const isSameText = next.length > 1 && next[0]?.text === next[1]?.text
   return (isSameText ? next.slice(0, 1) : next).map(({ at, text }) =>
-    strings[isSameText ? 'nextInBoth' : 'next']({ time: timeText(at, plan), what: text }),
+    strings[isSameText ? 'nextInBoth' : 'next']({ time: formatTime(at, plan), what: text }),
   )
 }

@@ -1,6 +1,6 @@
 import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { LeadershipInterval } from '../../../core/engine/role-history.ts'
-import { faceOf } from '../../scene/node-face.ts'
+import { getNodeView } from '../../scene/protocol-view-cache.ts'
 import { getLeadershipsUpTo, type ObservableState } from './observable-state.ts'
 import type { Claim } from './claims.ts'
 import { isJsonEqual, createComparator, type RunComparator } from './comparators.ts'
@@ -17,7 +17,7 @@ function getLeaders({ run, moment }: RunAtMoment): readonly NodeId[] {
   return run.timeline
     .worldAt(moment)
     .nodes.flatMap(({ state, client }) =>
-      !client && state.up === 'paused' && faceOf(run.plan.protocol, state).kind === 'leader' ? [state.id] : [],
+      !client && state.up === 'paused' && getNodeView(run.plan.protocol, state).kind === 'leader' ? [state.id] : [],
     )
 }
 
@@ -78,7 +78,7 @@ export function getTakeoverClaims(state: ObservableState, other: ObservableState
 
 /** Reports that neither run has an elected leader, and names any competing candidates. */
 export const findLeaderlessInBoth: RunComparator = (run, without) => {
-  const views = run.world.nodes.map(({ state }) => ({ ...faceOf(run.run.plan.protocol, state), ...state }))
+  const views = run.world.nodes.map(({ state }) => ({ ...getNodeView(run.run.plan.protocol, state), ...state }))
   const candidates = views.filter(({ up, kind }) => up === 'up' && kind === 'candidate').map(({ id }) => id)
   const hasElections =
     views.some(({ epoch }) => epoch !== undefined) && (run.leaderships.length > 1 || candidates.length > 0)

@@ -3,12 +3,17 @@ import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
-import { calledOf, listOf, timeText } from '../../scene/display-names.ts'
+import { getNodeNameInSentence, formatList, formatTime } from '../../scene/display-names.ts'
 import { spellCount } from './phrases.ts'
-import { describeIntervention, describeInterventions, knobName, settingText } from '../../scene/intervention-labels.ts'
+import {
+  describeIntervention,
+  describeInterventions,
+  getKnobName,
+  formatKnobValueWithUnit,
+} from '../../scene/intervention-labels.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { strings } from './describe-action-strings.ts'
-import { lastingIn, splitsIn, togetherAt } from '../../scene/fault-intervals.ts'
+import { getFaultIntervals, getPartitionIntervals, getReconnectTime } from '../../scene/fault-intervals.ts'
 
 /** Describes a user edit and when its effect ended. With `isFromLink`, the text avoids saying "You". */
 export function describeEditWithDuration(edit: UserEdit, run: Run, moment: Moment, isFromLink = false): string {
@@ -16,7 +21,7 @@ export function describeEditWithDuration(edit: UserEdit, run: Run, moment: Momen
     ? strings.fromLink({ act: describeInterventions(getEditInterventions(edit), run.plan) })
     : describeUserEdit(edit, run.plan, moment.at)
   const end = getEditEndTime(run, edit, moment)
-  return end === undefined ? text : strings.lastedUntil({ did: text, time: timeText(end, run.plan) })
+  return end === undefined ? text : strings.lastedUntil({ did: text, time: formatTime(end, run.plan) })
 }
 
 /** Describes a user edit in the second person, e.g. `You killed S1.` */
@@ -24,9 +29,9 @@ export function describeUserEdit(edit: UserEdit, plan: Plan, at: Micros = msToMi
   const { intervention, isRemoved } = edit
   if (isRemoved) return strings.undone({ act: describeInterventions(getEditInterventions(edit), plan) })
   const nodes = getEditInterventions(edit).flatMap((other) =>
-    isLifecycleIntervention(other) ? calledOf(plan, other.node) : [],
+    isLifecycleIntervention(other) ? getNodeNameInSentence(plan, other.node) : [],
   )
-  const names = { node: listOf([...new Set(nodes)]) }
+  const names = { node: formatList([...new Set(nodes)]) }
   switch (intervention.do) {
     case 'crash':
       return strings.killed(names)
@@ -39,10 +44,10 @@ export function describeUserEdit(edit: UserEdit, plan: Plan, at: Micros = msToMi
     case 'wipe':
       return strings.wiped({ ...names, count: new Set(nodes).size })
     case 'skew': {
-      const node = calledOf(plan, intervention.node)
+      const node = getNodeNameInSentence(plan, intervention.node)
       const next = plan.script.find((other) => isSkewOnNode(other, intervention.node) && other.atMs > intervention.atMs)
       return next && at < msToMicros(next.atMs)
-        ? strings.skewedUntil({ node, time: timeText(msToMicros(next.atMs), plan) })
+        ? strings.skewedUntil({ node, time: formatTime(msToMicros(next.atMs), plan) })
         : strings.skewed({ node })
     }
     case 'partition':
@@ -62,11 +67,14 @@ export function describeUserEdit(edit: UserEdit, plan: Plan, at: Micros = msToMi
       // This drop waits for the next message, which may never be sent.
       if (intervention.sentAtMs === undefined)
         return strings.yourAction({ act: describeIntervention(intervention, plan) })
-      return strings.dropped({ from: calledOf(plan, intervention.from), to: calledOf(plan, intervention.to) })
+      return strings.dropped({
+        from: getNodeNameInSentence(plan, intervention.from),
+        to: getNodeNameInSentence(plan, intervention.to),
+      })
     case 'set': {
       const knob = plan.protocol.knobs[intervention.knob ?? '']
       if (!knob) return strings.yourAction({ act: describeIntervention(intervention, plan) })
-      return strings.set({ knob: knobName(knob), value: settingText(knob, intervention.value) })
+      return strings.set({ knob: getKnobName(knob), value: formatKnobValueWithUnit(knob, intervention.value) })
     }
     default:
       return strings.yourAction({ act: describeIntervention(intervention, plan) })
@@ -90,7 +98,10 @@ function describeLinkEdit(
   const hub = links[0]?.find((end) => links.every((link) => link.includes(end)))
   if (hub === undefined) return strings[manyKey]({ count: spellCount(links.length) })
   const others = links.flatMap((link) => link.filter((end) => end !== hub))
-  return strings[singleKey]({ from: calledOf(plan, hub), to: listOf(others.map((end) => calledOf(plan, end))) })
+  return strings[singleKey]({
+    from: getNodeNameInSentence(plan, hub),
+    to: formatList(others.map((end) => getNodeNameInSentence(plan, end))),
+  })
 }
 
 const isSkewOnNode = (intervention: Intervention, node: string): boolean =>
@@ -114,11 +125,9 @@ function getEditEndTime({ plan, timeline }: Run, edit: UserEdit, moment: Moment)
 }
 
 function getHealTime(timeline: Timeline, edit: UserEdit, moment: Moment): Micros | undefined {
-  const partitions = splitsIn(lastingIn(timeline, timeline.traceCount(moment)))
-  const own = partitions.filter(
-    ({ line: intervention }) => intervention && getEditInterventions(edit).includes(intervention),
-  )
-  const at = own.length === 0 ? Infinity : togetherAt(own, partitions)
+  const partitions = getPartitionIntervals(getFaultIntervals(timeline, timeline.traceCount(moment)))
+  const own = partitions.filter(({ intervention }) => intervention && getEditInterventions(edit).includes(intervention))
+  const at = own.length === 0 ? Infinity : getReconnectTime(own, partitions)
   return at <= moment.at ? at : undefined
 }
 

@@ -1,9 +1,9 @@
 import { createOpKindLookup } from '../../../core/checkers/operations.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { calledOf } from '../../scene/display-names.ts'
-import { forPeople } from '../../scene/narrate.ts'
-import { answerText } from '../../scene/requests.ts'
-import { durationText } from '../../scene/units.ts'
+import { getNodeNameInSentence } from '../../scene/display-names.ts'
+import { humanizeText } from '../../scene/narrate.ts'
+import { formatResponseValue } from '../../scene/format-requests.ts'
+import { formatDuration } from '../../scene/format-duration.ts'
 import { translate } from '../../../lib/i18n.ts'
 import type { Claim } from './claims.ts'
 import {
@@ -35,7 +35,7 @@ interface PhrasingContext {
 /** Returns the text for a claim. The wording is the same for the actual run and the counterfactual. */
 export function describeClaim(claim: Claim, context: PhrasingContext): string {
   const { plan, isOver, preceding = [] } = context
-  const name = (id: string) => calledOf(plan, id)
+  const name = (id: string) => getNodeNameInSentence(plan, id)
   switch (claim.is) {
     case 'stake':
       return describeImpact(plan.scenario.stakes?.now, claim.count)
@@ -69,7 +69,7 @@ export function describeClaim(claim: Claim, context: PhrasingContext): string {
     case 'answer':
       return describeResponseClaim(claim, context)
     case 'takes': {
-      const time = durationText(claim.laterBy, plan.protocol)
+      const time = formatDuration(claim.laterBy, plan.protocol)
       const values = { request: describeClientRequest(claim.client, claim.op, plan), time }
       return claim.laterBy > 0 ? strings.takesLonger(values) : strings.takesLess(values)
     }
@@ -102,13 +102,13 @@ export function describeClaim(claim: Claim, context: PhrasingContext): string {
       })
     }
     case 'heardAgain': {
-      const time = durationText(claim.after, plan.protocol)
+      const time = formatDuration(claim.after, plan.protocol)
       return strings.heardAgain({ from: name(claim.from), to: name(claim.to), time })
     }
     case 'unfit':
       return claim.reason === undefined
         ? strings.notSent()
-        : strings.unfit({ reason: toPastTense(translate(forPeople(claim.reason, plan))) })
+        : strings.unfit({ reason: toPastTense(translate(humanizeText(claim.reason, plan))) })
     case 'unchanged': {
       const { because } = claim
       if (!because) return isOver ? strings.unchangedToTheEnd() : strings.unchanged()
@@ -176,7 +176,7 @@ function describeLeaders({ who, during }: ClaimOf<'leads'>, { plan, others = [] 
   if (who.length > 1) {
     const concurrent = strings.simultaneously({ text })
     return during
-      ? strings.lasted({ text: concurrent, time: durationText(during[1] - during[0], plan.protocol) })
+      ? strings.lasted({ text: concurrent, time: formatDuration(during[1] - during[0], plan.protocol) })
       : concurrent
   }
   // If the other run has additional leaders, the difference is that this node is the only one.
@@ -221,10 +221,10 @@ function describeResponseClaim(claim: ClaimOf<'answer'>, { plan, preceding = [] 
   const { client, op, answer } = claim
   const opKind = createOpKindLookup(plan.protocol)({ op })
   if (answer.outcome === 'ok' && opKind === 'read') {
-    const [who, key] = [calledOf(plan, client), op.key ?? '']
+    const [who, key] = [getNodeNameInSentence(plan, client), op.key ?? '']
     return isEmptyResult(answer.value)
       ? strings.findsNothing({ who, key })
-      : strings.reads({ who, key, value: answerText(answer.value) })
+      : strings.reads({ who, key, value: formatResponseValue(answer.value) })
   }
   const request = wasJustMentioned(claim, preceding)
     ? strings.they({ count: 1 })
@@ -239,7 +239,7 @@ function describeResponseClaim(claim: ClaimOf<'answer'>, { plan, preceding = [] 
     case 'ok':
       // A response that only echoes the requested key is treated as a plain acknowledgement.
       if (!isBareAck(answer.value, opKind) && answer.value !== op.key)
-        return strings.returns({ request, answer: answerText(answer.value) })
+        return strings.returns({ request, answer: formatResponseValue(answer.value) })
       return opKind === 'write' ? strings.getsOk({ request }) : strings.isAnswered({ request })
   }
 }

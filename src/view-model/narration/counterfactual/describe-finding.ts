@@ -1,5 +1,5 @@
 import type { Plan } from '../../../core/engine/plan.ts'
-import { timeText } from '../../scene/display-names.ts'
+import { formatTime } from '../../scene/display-names.ts'
 import type { Claim, Finding } from './claims.ts'
 import { describeClaimPair, describeClaim } from './describe-claim.ts'
 import { formatNodeNames } from './phrases.ts'
@@ -72,7 +72,7 @@ function introduceCounterfactual(text: string, was: Finding['was'], plan: Plan):
   if (was === undefined) return strings.without({ text })
   return was === 'otherwise'
     ? strings.withAuthoredEdit({ text })
-    : strings.withEditAt({ time: timeText(was, plan), text })
+    : strings.withEditAt({ time: formatTime(was, plan), text })
 }
 
 /** Drops claims to fit `maxWords`: first a takeover, then all but the first claim. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { timeText } from '../../scene/display-names.ts'
+import { formatTime } from '../../scene/display-names.ts'
 import { applyRandomEdits, getScenarioCaseName, getScenarioCases, pickScenarioCase } from './testing/edited-runs.ts'
 import { describeAppliedEdits, verifyEditedRun } from './testing/verify-edited-run.ts'
 
@@ -26,7 +26,7 @@ function checkSeed(seed: number, name?: string): readonly string[] {
     .filter(({ problems }) => problems.length > 0)
     .map(
       ({ at, text, problems }) => `Seed ${seed}, ${plan.scenario.id}: ${describeAppliedEdits(edited)}
-  at ${timeText(at, plan)} it says: ${text}
+  at ${formatTime(at, plan)} it says: ${text}
   but: ${problems.join('\n       ')}
   see it on the page: ${edited.linkTo(at)}
   pin it:             '${getScenarioCaseName(scenarioCase)} ${seed}': ${JSON.stringify(problems[0])},`,

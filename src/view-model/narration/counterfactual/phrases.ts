@@ -1,8 +1,8 @@
 import { createOpKindLookup } from '../../../core/checkers/operations.ts'
 import type { OpSemantics, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { listOf, calledOf } from '../../scene/display-names.ts'
-import { quoted, valueText } from '../../scene/requests.ts'
+import { formatList, getNodeNameInSentence } from '../../scene/display-names.ts'
+import { formatQuotedRequest, formatOpValue } from '../../scene/format-requests.ts'
 import { fillTemplate, translate } from '../../../lib/i18n.ts'
 import type { Claim, ClientWrite } from './claims.ts'
 import { strings } from './strings.ts'
@@ -31,16 +31,16 @@ export function describeImpact(phrases: readonly string[] = [], count: number): 
 }
 
 export const formatNodeNames = (ids: readonly string[], plan: Plan): string =>
-  listOf(ids.map((id) => calledOf(plan, id)))
+  formatList(ids.map((id) => getNodeNameInSentence(plan, id)))
 
 /** Describes a client's request, e.g. `Ana’s “read x”`. */
 export function describeClientRequest(client: NodeId, op: Op, plan: Plan): string {
-  const who = calledOf(plan, client)
-  return op.txn ? strings.transactionOf({ who }) : strings.requestOf({ who, request: quoted(op, plan) })
+  const who = getNodeNameInSentence(plan, client)
+  return op.txn ? strings.transactionOf({ who }) : strings.requestOf({ who, request: formatQuotedRequest(op, plan) })
 }
 
 export function describeClientWrite({ client, op }: ClientWrite, plan: Plan): string {
-  const name = calledOf(plan, client)
+  const name = getNodeNameInSentence(plan, client)
   const opKind = createOpKindLookup(plan.protocol)({ op })
   if (typeof op.value === 'string' && op.value.includes(name)) return strings.ownWriteOf({ name })
   // An append is named by its value: Ana’s “x”.
@@ -49,7 +49,7 @@ export function describeClientWrite({ client, op }: ClientWrite, plan: Plan): st
     ? describeKey(op.key ?? '', plan)
     : opKind === 'append' && typeof op.value === 'string'
       ? strings.quoted({ text: op.value })
-      : quoted(op, plan)
+      : formatQuotedRequest(op, plan)
   return strings.writeOf({ name, write })
 }
 
@@ -59,7 +59,7 @@ export function describeWriteCount(
   plan: Plan,
 ): string {
   const [count, number] = [writes.length, spellCount(writes.length)]
-  if (whose !== undefined) return strings.writesOf({ number, name: calledOf(plan, whose) })
+  if (whose !== undefined) return strings.writesOf({ number, name: getNodeNameInSentence(plan, whose) })
   return count === 0 ? strings.noWrite() : strings.writes({ count, number })
 }
 
@@ -74,12 +74,12 @@ export const isBareAck = (value: Value | undefined, opKind: OpSemantics | undefi
 const isNumeric = (key: string): boolean => /^\d+$/.test(key)
 
 const describeKey = (key: string, plan: Plan): string =>
-  isNumeric(key) ? strings.row({ number: key }) : calledOf(plan, key)
+  isNumeric(key) ? strings.row({ number: key }) : getNodeNameInSentence(plan, key)
 
 /** Describes the values stored under a key, e.g. `x = blue`, `m1 and m3` or `no x`. */
 export function describeStoredValues(key: string, values: readonly Value[], plan: Plan): string {
   const keyName = describeKey(key, plan)
-  const list = values.length === 0 ? strings.nothing() : listOf(values.map(valueText))
+  const list = values.length === 0 ? strings.nothing() : formatList(values.map(formatOpValue))
   // A key that is a client's name holds amounts taken from that client's account.
   if (plan.nodes.some(({ name, client }) => client && name === key)) return strings.from({ what: list, name: key })
   if (values.length === 0) return key === '' ? list : strings.nothingOf({ key: keyName })

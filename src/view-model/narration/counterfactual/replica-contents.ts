@@ -1,6 +1,6 @@
 import type { NodeState, Protocol, Value } from '../../../core/engine/protocol.ts'
 import type { NodeView } from '../../../core/engine/world.ts'
-import { faceOf } from '../../scene/node-face.ts'
+import { getNodeView } from '../../scene/protocol-view-cache.ts'
 import type { ObservableState } from './observable-state.ts'
 import type { Claim } from './claims.ts'
 import { isJsonEqual, createComparator } from './comparators.ts'
@@ -72,14 +72,14 @@ const isRoleLabel = (label: string): boolean => /\b([A-Z]{3,}|[TE]\d+)\b/.test(l
 export const compareNodeLabels = createComparator(
   (run, without) =>
     findInServers(run, without, (now, counterpart, protocol) => {
-      const labels = [now, counterpart].map((node) => faceOf(protocol, node).label)
+      const labels = [now, counterpart].map((node) => getNodeView(protocol, node).label)
       return now.up === 'up' && counterpart.up === 'up' && labels[0] !== labels[1] && !labels.some(isRoleLabel)
         ? now.id
         : undefined
     }),
   (state, node): Claim | undefined => {
     const now = findNode(state, node)?.state
-    return now && { is: 'shows', node, label: faceOf(state.run.plan.protocol, now).label }
+    return now && { is: 'shows', node, label: getNodeView(state.run.plan.protocol, now).label }
   },
 )
 

@@ -4,9 +4,9 @@ import { msToMicros, microsToMs, type Protocol } from '../../../core/engine/prot
 import { createPlan, type Plan } from '../../../core/engine/plan.ts'
 import type { Scenario, Variant } from '../../../core/engine/scenario.ts'
 import { withSetting, type Setting } from '../../../core/engine/setting.ts'
-import { listOf, timeText } from '../../scene/display-names.ts'
-import { forPeople } from '../../scene/narrate.ts'
-import { describeIntervention, knobName, settingText } from '../../scene/intervention-labels.ts'
+import { formatList, formatTime } from '../../scene/display-names.ts'
+import { humanizeText } from '../../scene/narrate.ts'
+import { describeIntervention, getKnobName, formatKnobValueWithUnit } from '../../scene/intervention-labels.ts'
 import {
   countFaultsAndCommands,
   getSearchScenario,
@@ -60,7 +60,7 @@ export function buildCounterexampleReport(
   return {
     headline: getHeadline(plan.scenario, guarantee),
     steps: getSteps(plan),
-    why: translate(forPeople(why, plan)),
+    why: translate(humanizeText(why, plan)),
     remarks: [
       ...describeCause(plan, request),
       ...describeSetupDifferences(found, plan, createPlan(getSearchScenario(request, protocol), protocol)),
@@ -112,7 +112,7 @@ function getSteps(plan: Plan): readonly ReportStep[] {
     ...plan.script.map((intervention) => ({ atMs: intervention.atMs, what: describeIntervention(intervention, plan) })),
   ]
     .toSorted((a, b) => a.atMs - b.atMs)
-    .map(({ atMs, what }, index) => ({ index, time: timeText(msToMicros(atMs), plan), what }))
+    .map(({ atMs, what }, index) => ({ index, time: formatTime(msToMicros(atMs), plan), what }))
 }
 
 const getRuleTitle = ({ rules }: Protocol, id: string): string =>
@@ -121,7 +121,7 @@ const getRuleTitle = ({ rules }: Protocol, id: string): string =>
 /** Returns a knob's display name and value, or `undefined` if the setting is a safety rule. */
 function describeKnobSetting({ knobs }: Protocol, { knob: name = '', value }: Setting) {
   const knob = knobs[name]
-  return knob && { knob: knobName(knob), value: settingText(knob, value) }
+  return knob && { knob: getKnobName(knob), value: formatKnobValueWithUnit(knob, value) }
 }
 
 function getTitle(protocol: Protocol, current: Setting | undefined): string {
@@ -132,7 +132,7 @@ function getTitle(protocol: Protocol, current: Setting | undefined): string {
 
 function describeCause({ scenario, protocol }: Plan, { underTest }: SearchRequest): readonly string[] {
   const off = (scenario.rulesOff ?? []).filter((id) => id !== underTest?.current.rule)
-  const rules = listOf(off.map((id) => `“${getRuleTitle(protocol, id)}”`))
+  const rules = formatList(off.map((id) => `“${getRuleTitle(protocol, id)}”`))
   const others = off.length > 0 ? [strings.alsoOff({ count: off.length, rules })] : []
   if (underTest) {
     const set = describeKnobSetting(protocol, underTest.previous)

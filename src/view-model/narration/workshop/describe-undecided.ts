@@ -3,7 +3,7 @@ import type { Protocol } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
-import { forPeople } from '../../scene/narrate.ts'
+import { humanizeText } from '../../scene/narrate.ts'
 import { strings } from './strings.ts'
 
 /** Explains the undecided checks of the first undecided run, one paragraph per reason. Empty if there is none. */
@@ -17,7 +17,7 @@ export function describeUndecided(trials: readonly (GradedRun | undefined)[], pr
     strings.undecided({
       run: index + 1,
       titles: verdicts.map(({ title }) => `“${translate(title)}”`).join(', '),
-      why: translate(forPeople(why, plan)),
+      why: translate(humanizeText(why, plan)),
     }),
   )
 }

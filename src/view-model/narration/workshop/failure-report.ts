@@ -9,10 +9,10 @@ import type { Scenario } from '../../../core/engine/scenario.ts'
 import type { OperationRecord } from '../../../core/engine/world.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { Challenge } from '../../../content/challenges/challenge.ts'
-import { nameOf, timeText } from '../../scene/display-names.ts'
-import { forPeople } from '../../scene/narrate.ts'
+import { getNodeName, formatTime } from '../../scene/display-names.ts'
+import { humanizeText } from '../../scene/narrate.ts'
 import { describeIntervention } from '../../scene/intervention-labels.ts'
-import { requestText } from '../../scene/requests.ts'
+import { formatRequest } from '../../scene/format-requests.ts'
 import { simulateToTime } from '../../../runtime/player/session.ts'
 import { Run } from '../../../runtime/run.ts'
 import { hasRandomLoss } from '../../../runtime/fault-search/network-randomness.ts'
@@ -72,12 +72,12 @@ export function buildFailureReport(
   const { plan, timeline } = Run.create(scenario, protocol)
   const end = simulateToTime(timeline, plan.endsAt)
   const { operations } = timeline.worldAt(end)
-  const why = translate(forPeople(violation.why, plan))
+  const why = translate(humanizeText(violation.why, plan))
   const leaders = getRoleChanges(timeline, end)
     .filter(({ kind, up }) => kind === 'leader' && up === 'up')
     .filter(({ node, epoch }, i, all) => all.findIndex((role) => role.node === node && role.epoch === epoch) === i)
     .map(({ at, node, epoch }): UntimedStep => {
-      const server = nameOf(plan, node)
+      const server = getNodeName(plan, node)
       return {
         at,
         kind: 'leader',
@@ -86,7 +86,7 @@ export function buildFailureReport(
     })
   const reordered = (rerun ? findCausalReorderings(violation, timeline, rerun) : []).map(
     ({ at, birth: { from, to, type } }): UntimedStep => {
-      const what = strings.reordered({ server: nameOf(plan, to), sender: nameOf(plan, from), type })
+      const what = strings.reordered({ server: getNodeName(plan, to), sender: getNodeName(plan, from), type })
       return { at, kind: 'overtaken', what }
     },
   )
@@ -101,7 +101,7 @@ export function buildFailureReport(
     headline: getHeadline(violation, operations, plan),
     size: stepCount === 0 ? '' : describeSize(scenario, operations.length),
     why,
-    steps: steps.toSorted((a, b) => a.at - b.at).map((step) => ({ ...step, time: timeText(step.at, plan, 1000) })),
+    steps: steps.toSorted((a, b) => a.at - b.at).map((step) => ({ ...step, time: formatTime(step.at, plan, 1000) })),
     scenario,
   }
 }
@@ -119,9 +119,9 @@ function getRequestSteps(
   { op, client: id, calledAt, returnedAt, outcome, value }: OperationRecord,
   plan: Plan,
 ): readonly UntimedStep[] {
-  const client = nameOf(plan, id)
+  const client = getNodeName(plan, id)
   const { to = '', ...request } = op
-  const requestText = strings.request({ client, server: nameOf(plan, to), request: requestText(request, plan) })
+  const requestText = strings.request({ client, server: getNodeName(plan, to), request: formatRequest(request, plan) })
   const isRead =
     op.op === 'read' || plan.protocol.operations.some((spec) => spec.op === op.op && spec.changes === false)
   const hasValue = isRead || (value !== undefined && value !== null)
@@ -147,7 +147,7 @@ function describeSize(scenario: Scenario, requests: number): string {
 function getHeadline({ check, title, evidence }: Verdict, operations: readonly OperationRecord[], plan: Plan): string {
   const [first, second] = (evidence.operations ?? []).map((id) => operations.find(({ op }) => op.id === id))
   const params = {
-    client: nameOf(plan, first?.client ?? ''),
+    client: getNodeName(plan, first?.client ?? ''),
     op: first?.op.op ?? '',
     value: quoteValue(first?.op.value),
   }

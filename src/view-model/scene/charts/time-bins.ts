@@ -5,27 +5,27 @@ import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
 import { lossReasons, type LossReason, type TraceEvent } from '../../../core/engine/trace.ts'
 import { wasAwaited } from '../../../core/engine/world.ts'
 
-export interface Call {
+export interface ClientCall {
   readonly op: Op
   readonly client: NodeId
   readonly calledAt: Micros
 }
 
-/** A call that has ended, of a client that waited for it. */
-export interface Ended extends Call {
+/** A call that the client waited for and that has ended, with any outcome. */
+export interface CompletedCall extends ClientCall {
   readonly at: Micros
   readonly outcome: Outcome
 }
 
-/** How many calls ended, by how, and how many messages, by what became of them. */
-export type Counts = Readonly<Record<Outcome | 'delivered' | LossReason, number>>
+/** Number of calls by outcome, and number of messages by delivery result. */
+export type BinCounts = Readonly<Record<Outcome | 'delivered' | LossReason, number>>
 
-interface Bin extends Record<keyof Counts, number> {
-  /** Calls that have ended since, and were open from the bin's beginning to its end. */
+interface Bin extends Record<keyof BinCounts, number> {
+  /** Number of completed calls that were open for the whole bin. */
   openThrough: number
 }
 
-const nothing: Bin = {
+const EMPTY_BIN: Bin = {
   ok: 0,
   failed: 0,
   unknown: 0,
@@ -37,25 +37,26 @@ const nothing: Bin = {
   openThrough: 0,
 }
 
-export const endedIn = ({ ok, failed, unknown }: Counts): number => ok + failed + unknown
-export const goneIn = (counts: Counts): number => lossReasons.reduce((sum, why) => sum + counts[why], 0)
+export const countCompletedCalls = ({ ok, failed, unknown }: BinCounts): number => ok + failed + unknown
+export const countUndelivered = (counts: BinCounts): number =>
+  lossReasons.reduce((sum, reason) => sum + counts[reason], 0)
 
 /**
- * What a run's clients were answered and what became of its messages, in bins of virtual time. It learns as the run is played: each
- * trace event is counted once, in the bin that it happened in. The last bin has the run's last instant too.
+ * Counts of call outcomes and message deliveries, in bins of virtual time. Built incrementally during playback: each
+ * trace event is counted once. The last bin includes the run's final instant.
  */
 export class TimeBins {
   readonly width: Micros
   readonly endsAt: Micros
-  /** By the time of their ends: all calls, and those that were answered ok. */
-  readonly ended: Ended[] = []
-  readonly answers: Ended[] = []
-  readonly open = new Map<string, Call>()
-  readonly total: Bin = { ...nothing }
-  /** Of any one bin; latency in microseconds, of any one answer. */
-  readonly most = { ended: 0, delivered: 0, gone: 0, latency: 0 }
-  /** Trace events that it knows. */
-  seen = 0
+  /** All completed calls, ordered by end time. */
+  readonly completed: CompletedCall[] = []
+  /** The completed calls with outcome `ok`. */
+  readonly succeeded: CompletedCall[] = []
+  readonly open = new Map<string, ClientCall>()
+  readonly total: Bin = { ...EMPTY_BIN }
+  /** The largest counts in any one bin, and the largest latency of any call in microseconds. */
+  readonly max = { completed: 0, delivered: 0, undelivered: 0, latency: 0 }
+  eventCount = 0
   private readonly bins: Bin[] = []
 
   constructor(endsAt: Micros, width: Micros) {
@@ -71,8 +72,8 @@ export class TimeBins {
     return Math.min(this.lastBin, Math.floor(at / this.width))
   }
 
-  countsOf(bin: number): Counts {
-    return this.bins[bin] ?? nothing
+  countsOf(bin: number): BinCounts {
+    return this.bins[bin] ?? EMPTY_BIN
   }
 
   startOf(bin: number): Micros {
@@ -84,21 +85,21 @@ export class TimeBins {
   }
 
   /**
-   * Calls that were open from the bin's beginning to its end, as far as the run is known. When the run ends, nobody answers any more
-   * what is still open: that ends in the last bin, unanswered.
+   * Returns the number of calls that were open for the whole bin, as known at `simulatedUntil`. Calls that are still
+   * open when the run ends count toward the last bin.
    */
-  openThrough(bin: number, knownAt: Micros): number {
-    const isOver = bin === this.lastBin && knownAt >= this.endsAt
+  openThrough(bin: number, simulatedUntil: Micros): number {
+    const isRunOver = bin === this.lastBin && simulatedUntil >= this.endsAt
     let count = this.bins[bin]?.openThrough ?? 0
-    if (this.endOf(bin) > knownAt) return count
+    if (this.endOf(bin) > simulatedUntil) return count
     for (const { calledAt } of this.open.values()) {
-      if (isOver || calledAt <= this.startOf(bin)) count++
+      if (isRunOver || calledAt <= this.startOf(bin)) count++
     }
     return count
   }
 
-  learn(event: TraceEvent): void {
-    this.seen = event.id + 1
+  addEvent(event: TraceEvent): void {
+    this.eventCount = event.id + 1
     switch (event.kind) {
       case 'call':
         if (!event.operator) this.open.set(event.op.id, { op: event.op, client: event.node, calledAt: event.at })
@@ -118,12 +119,12 @@ export class TimeBins {
 
   private end(id: string, at: Micros, outcome: Outcome): void {
     const call = this.open.get(id)
-    // A late answer finds its call ended.
+    // A late response arrives after its call has already ended.
     if (!call) return
     this.open.delete(id)
     if (!wasAwaited({ outcome, calledAt: call.calledAt, returnedAt: at })) return
-    const ended = { ...call, at, outcome }
-    this.ended.push(ended)
+    const completed = { ...call, at, outcome }
+    this.completed.push(completed)
     this.count(at, outcome)
     const last = this.binOf(at)
     for (let bin = Math.ceil(call.calledAt / this.width); bin < last; bin++) {
@@ -131,46 +132,45 @@ export class TimeBins {
       this.total.openThrough++
     }
     if (outcome !== 'ok') return
-    this.answers.push(ended)
-    this.most.latency = Math.max(this.most.latency, latencyOf(ended))
+    this.succeeded.push(completed)
+    this.max.latency = Math.max(this.max.latency, getCallLatency(completed))
   }
 
-  private count(at: Micros, what: keyof Counts): void {
+  private count(at: Micros, key: keyof BinCounts): void {
     const bin = this.binAt(this.binOf(at))
-    bin[what]++
-    this.total[what]++
-    const { most } = this
-    most.ended = Math.max(most.ended, endedIn(bin))
-    most.delivered = Math.max(most.delivered, bin.delivered)
-    most.gone = Math.max(most.gone, goneIn(bin))
+    bin[key]++
+    this.total[key]++
+    const { max } = this
+    max.completed = Math.max(max.completed, countCompletedCalls(bin))
+    max.delivered = Math.max(max.delivered, bin.delivered)
+    max.undelivered = Math.max(max.undelivered, countUndelivered(bin))
   }
 
-  private binAt(place: number): Bin {
-    while (this.bins.length <= place) this.bins.push({ ...nothing })
-    return this.bins[place] as Bin
+  private binAt(index: number): Bin {
+    while (this.bins.length <= index) this.bins.push({ ...EMPTY_BIN })
+    return this.bins[index] as Bin
   }
 }
 
-/** From call to answer. */
-export const latencyOf = ({ calledAt, at }: Ended): Micros => at - calledAt
+export const getCallLatency = ({ calledAt, at }: CompletedCall): Micros => at - calledAt
 
-/** How many of them, by time, ended at or before `until`. */
-export const countUpTo = (ended: readonly Ended[], until: Micros): number =>
-  partitionPoint(ended, ({ at }) => at <= until)
+/** Returns the number of calls that ended at or before `until`. `calls` must be sorted by end time. */
+export const countCallsUpTo = (calls: readonly CompletedCall[], until: Micros): number =>
+  partitionPoint(calls, ({ at }) => at <= until)
 
-/** One for each width that was asked for: there are few round ones. */
-const tallies = memoizeWeak((_timeline: Timeline) => new Map<Micros, TimeBins>())
+/** Cache of bins per timeline and bin width. Widths are round numbers, so there are few. */
+const binsByWidth = memoizeWeak((_timeline: Timeline) => new Map<Micros, TimeBins>())
 
-/** A run up to a moment; what was taken back is counted anew. */
-export function tallyOf(timeline: Timeline, moment: Moment, width: Micros): TimeBins {
-  const known = tallies(timeline)
+/** Returns the time bins of a run up to `moment`. Recounts from the start if `moment` has moved backward. */
+export function getTimeBins(timeline: Timeline, moment: Moment, width: Micros): TimeBins {
+  const cache = binsByWidth(timeline)
   const count = timeline.traceCount(moment)
-  const before = known.get(width)
-  const tally = before && before.seen <= count ? before : new TimeBins(timeline.plan.endsAt, width)
-  known.set(width, tally)
-  for (let id = tally.seen; id < count; id++) {
+  const cached = cache.get(width)
+  const bins = cached && cached.eventCount <= count ? cached : new TimeBins(timeline.plan.endsAt, width)
+  cache.set(width, bins)
+  for (let id = bins.eventCount; id < count; id++) {
     const event = timeline.trace[id]
-    if (event) tally.learn(event)
+    if (event) bins.addEvent(event)
   }
-  return tally
+  return bins
 }

@@ -1,44 +1,55 @@
-import { boundsOf } from './placing.ts'
-import type { Placeable } from './regions.ts'
-import { isUpright, largestRadius, sizesFor, type Box } from './sizes.ts'
+import { getNodeCenterBounds } from './place-nodes.ts'
+import type { LayoutNode } from './stage-columns.ts'
+import { isPortrait, getMaxNodeRadius, getStageSizes, type StageBox } from './stage-sizes.ts'
 
-/** Nobody stands so many times as far apart as the scenario has them. */
-const MOST = 1.5
+/** Maximum factor by which the scenario's distances between nodes are stretched. */
+const MAX_STRETCH = 1.5
 
-/** The same picture, centred, and as large as the stage allows. Scenarios were not written for any one stage, unless they say `isExact`. */
-export function filled(given: readonly Placeable[], box: Box, isExact = false): readonly Placeable[] {
-  const isTurned = isUpright(box) && given.every(({ portraitAt: upright }) => upright)
-  const nodes = given.map((node) => (isTurned && node.portraitAt ? { ...node, at: node.portraitAt } : node))
-  const shares = nodes.flatMap(({ at }) => (at ? [at] : []))
-  if (isExact || shares.length < nodes.length || nodes.length < 2) return nodes
+/** Centers and scales the scenario's node positions to fill the stage, unless `isExact` is set. */
+export function fitNodesToStage(
+  authored: readonly LayoutNode[],
+  box: StageBox,
+  isExact = false,
+): readonly LayoutNode[] {
+  const usesPortrait = isPortrait(box) && authored.every(({ portraitAt }) => portraitAt)
+  const nodes = authored.map((node) => (usesPortrait && node.portraitAt ? { ...node, at: node.portraitAt } : node))
+  const positions = nodes.flatMap(({ at }) => (at ? [at] : []))
+  if (isExact || positions.length < nodes.length || nodes.length < 2) return nodes
   const servers = nodes.filter(({ client }) => !client).length
-  const { left, right, top, bottom } = boundsOf(false, box, sizesFor(largestRadius(box, servers), box))
-  const xs = stretched(
-    shares.map(([x]) => x),
+  const { left, right, top, bottom } = getNodeCenterBounds(
+    false,
+    box,
+    getStageSizes(getMaxNodeRadius(box, servers), box),
+  )
+  const scaleX = createScale(
+    positions.map(([x]) => x),
     left / box.width,
     right / box.width,
   )
-  const ys = stretched(
-    shares.map(([, y]) => y),
+  const scaleY = createScale(
+    positions.map(([, y]) => y),
     top / box.height,
     bottom / box.height,
   )
-  return nodes.map((node) => (node.at ? { ...node, at: [xs(node.at[0]), ys(node.at[1])] } : node))
+  return nodes.map((node) => (node.at ? { ...node, at: [scaleX(node.at[0]), scaleY(node.at[1])] } : node))
 }
 
-function stretched(values: readonly number[], from: number, to: number): (value: number) => number {
-  const [least, most] = [Math.min(...values), Math.max(...values)]
-  const scale = most > least ? Math.min(MOST, (to - from) / (most - least)) : 1
-  return (value) => (from + to) / 2 + (value - (least + most) / 2) * scale
+function createScale(values: readonly number[], from: number, to: number): (value: number) => number {
+  const [min, max] = [Math.min(...values), Math.max(...values)]
+  const scale = max > min ? Math.min(MAX_STRETCH, (to - from) / (max - min)) : 1
+  return (value) => (from + to) / 2 + (value - (min + max) / 2) * scale
 }
 
-const FEW = 3
-/** The least stage that has room to spare, in pixels of a laptop's type. */
-const ROOMY = { width: 680, height: 400 }
+const MAX_NODES_FOR_LARGE_FONT = 3
+/** Stage size in pixels at font scale 1. */
+const MIN_SIZE_FOR_LARGE_FONT = { width: 680, height: 400 }
 
-/** A few things on a large stage are written larger, too. */
-export function typeFor(box: Box, nodes: number): Box {
-  const { width, height, scale, leastScale = scale } = box
-  const isRoomy = nodes <= FEW && width >= ROOMY.width * scale && height >= ROOMY.height * scale
-  return isRoomy ? { ...box, scale: scale * 1.3, leastScale } : box
+/** Enlarges the font scale if a large stage has only a few nodes. */
+export function scaleFontForNodeCount(box: StageBox, nodeCount: number): StageBox {
+  const { width, height, scale, minScale = scale } = box
+  const hasSpace =
+    nodeCount <= MAX_NODES_FOR_LARGE_FONT &&
+    width >= MIN_SIZE_FOR_LARGE_FONT.width * scale &&
+    height >= MIN_SIZE_FOR_LARGE_FONT.height * scale
+  return hasSpace ? { ...box, scale: scale * 1.3, minScale } : box
 }

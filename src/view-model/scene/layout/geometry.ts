@@ -1,4 +1,4 @@
-/** In the stage's own pixels; y points down. */
+/** A position in stage pixels. The y axis points down. */
 export interface Point {
   readonly x: number
   readonly y: number
@@ -11,20 +11,19 @@ export interface Rect {
   readonly bottom: number
 }
 
-export const between = (a: Point, b: Point, share: number): Point => ({
-  x: a.x + (b.x - a.x) * share,
-  y: a.y + (b.y - a.y) * share,
+export const lerpPoint = (a: Point, b: Point, fraction: number): Point => ({
+  x: a.x + (b.x - a.x) * fraction,
+  y: a.y + (b.y - a.y) * fraction,
 })
 
 export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
 
-/** How close the closest two stand. */
-export function nearest(points: readonly Point[]): number {
-  let least = Infinity
+export function minPairDistance(points: readonly Point[]): number {
+  let min = Infinity
   for (const [i, a] of points.entries()) {
-    for (const b of points.slice(i + 1)) least = Math.min(least, distance(a, b))
+    for (const b of points.slice(i + 1)) min = Math.min(min, distance(a, b))
   }
-  return least
+  return min
 }
 
 export const clamp = (value: number, min: number, max: number): number => Math.min(Math.max(value, min), max)
@@ -36,31 +35,30 @@ export const rectAround = ({ x, y }: Point, halfWidth: number, halfHeight: numbe
   bottom: y + halfHeight,
 })
 
-/** From a point to the nearest one of a rectangle. */
-export const distanceTo = ({ left, top, right, bottom }: Rect, { x, y }: Point): number =>
+/** Returns the distance from a point to a rectangle, or 0 if the point is inside. */
+export const distanceToRect = ({ left, top, right, bottom }: Rect, { x, y }: Point): number =>
   distance({ x, y }, { x: clamp(x, left, right), y: clamp(y, top, bottom) })
 
-export const overlap = (a: Rect, b: Rect): boolean =>
+export const rectsOverlap = (a: Rect, b: Rect): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
 
-export const isWithin = (inner: Rect, outer: Rect): boolean =>
+export const isRectWithin = (inner: Rect, outer: Rect): boolean =>
   inner.left >= outer.left && inner.right <= outer.right && inner.top >= outer.top && inner.bottom <= outer.bottom
 
-/** The share of a → b at which it meets c – d, if it does. */
-export function meeting(a: Point, b: Point, c: Point, d: Point): number | undefined {
-  const across = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x)
-  if (across === 0) return undefined
-  const onFirst = ((c.x - a.x) * (d.y - c.y) - (c.y - a.y) * (d.x - c.x)) / across
-  const onSecond = ((c.x - a.x) * (b.y - a.y) - (c.y - a.y) * (b.x - a.x)) / across
+/** Returns the fraction along a → b at which it crosses the segment c – d, or `undefined` if it does not. */
+export function intersectSegments(a: Point, b: Point, c: Point, d: Point): number | undefined {
+  const cross = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x)
+  if (cross === 0) return undefined
+  const onFirst = ((c.x - a.x) * (d.y - c.y) - (c.y - a.y) * (d.x - c.x)) / cross
+  const onSecond = ((c.x - a.x) * (b.y - a.y) - (c.y - a.y) * (b.x - a.x)) / cross
   return onFirst >= 0 && onFirst <= 1 && onSecond >= 0 && onSecond <= 1 ? onFirst : undefined
 }
 
-/** Does the line from a to b touch the rectangle? */
-export function touches(rect: Rect, a: Point, b: Point): boolean {
-  const inside = (p: Point): boolean => p.x > rect.left && p.x < rect.right && p.y > rect.top && p.y < rect.bottom
-  if (inside(a) || inside(b)) return true
+export function segmentTouchesRect(rect: Rect, a: Point, b: Point): boolean {
+  const isInside = (p: Point): boolean => p.x > rect.left && p.x < rect.right && p.y > rect.top && p.y < rect.bottom
+  if (isInside(a) || isInside(b)) return true
   const { left, top, right, bottom } = rect
-  const falling = meeting(a, b, { x: left, y: top }, { x: right, y: bottom })
-  const rising = meeting(a, b, { x: left, y: bottom }, { x: right, y: top })
+  const falling = intersectSegments(a, b, { x: left, y: top }, { x: right, y: bottom })
+  const rising = intersectSegments(a, b, { x: left, y: bottom }, { x: right, y: top })
   return falling !== undefined || rising !== undefined
 }

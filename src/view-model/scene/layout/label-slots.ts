@@ -1,19 +1,18 @@
 import type { Point } from './geometry.ts'
 
-/** Where words stand: the start, middle or end of the middle of their first line. */
-export interface WordRoom extends Point {
+/** Space reserved for a label. The point is its `anchor` at the vertical center of the first line. */
+export interface TextSlot extends Point {
   readonly anchor: 'start' | 'middle' | 'end'
-  /** There are no more lines than this; 0: there is no room. */
+  /** Maximum number of lines; 0 if there is no space. */
   readonly lines: number
-  /** No line is wider. */
+  /** Maximum line width. */
   readonly width: number
 }
 
-/** From the middle of a line to that of the next, in its type. */
-export const LINE = 1.3
+/** Line height as a multiple of the font size. */
+export const LINE_HEIGHT = 1.3
 
-/** Room for one line. */
-export const alone = (x: number, y: number, anchor: WordRoom['anchor'], width: number): WordRoom => ({
+export const singleLineSlot = (x: number, y: number, anchor: TextSlot['anchor'], width: number): TextSlot => ({
   x,
   y,
   anchor,
@@ -21,4 +20,4 @@ export const alone = (x: number, y: number, anchor: WordRoom['anchor'], width: n
   width,
 })
 
-export const noWords = ({ x, y }: Point): WordRoom => ({ ...alone(x, y, 'middle', 0), lines: 0 })
+export const emptyTextSlot = ({ x, y }: Point): TextSlot => ({ ...singleLineSlot(x, y, 'middle', 0), lines: 0 })

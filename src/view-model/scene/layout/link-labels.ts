@@ -1,47 +1,51 @@
-import type { LinkModel } from '../links.ts'
-import { crossing } from './crack.ts'
-import { between, distance, type Point } from './geometry.ts'
-import { isClear, type Occupancy } from './occupancy.ts'
-import type { Layout } from './layout.ts'
-import { rectOfWords } from './slots.ts'
-import { alone, type WordRoom } from './label-slots.ts'
+import type { LinkModel } from '../link-model.ts'
+import { findCrackCrossing } from './crack-path.ts'
+import { lerpPoint, distance, type Point } from './geometry.ts'
+import { isRectFree, type Occupancy } from './occupancy.ts'
+import type { StageLayout } from './stage-layout.ts'
+import { getTextSlotRect } from './node-slots.ts'
+import { singleLineSlot, type TextSlot } from './label-slots.ts'
 
-type Link = Pick<LinkModel, 'state' | 'words'>
+type Link = Pick<LinkModel, 'state' | 'faultLabel'>
 
-/** Of a letter, in its type. */
-const LETTER = 0.55
+const CHAR_WIDTH_EM = 0.55
 
-/** A partition's scissors are at the crack; those of a one-way cut stand nearer to the sender that it stops. */
-export function shareOfSign({ state }: Link, a: Point, b: Point, { faults, sizes }: Layout): number {
-  if (state === 'severed') return crossing(a, b, faults) ?? 0.5
+/**
+ * Returns where a link's fault icon goes, as a fraction along a → b: at the crack for a partition, near the blocked
+ * sender for a one-way cut, and otherwise in the middle.
+ */
+export function getLinkIconFraction({ state }: Link, a: Point, b: Point, { cracks, sizes }: StageLayout): number {
+  if (state === 'severed') return findCrackCrossing(a, b, cracks) ?? 0.5
   const near = Math.min(0.4, (sizes.radius + 34 * sizes.unit) / Math.max(distance(a, b), 1))
   return state === 'cutA' ? near : state === 'cutB' ? 1 - near : 0.5
 }
 
-/** What was done to a link stands beside it, on the side where it reads best and lies on nothing. Undefined: the sign says it alone. */
-export function roomForLinkWords(
+/** Finds a free slot beside a link for its fault label. Returns `undefined` if there is no label or no space. */
+export function findLinkLabelSlot(
   link: Link,
   a: Point,
   b: Point,
-  layout: Layout,
-  ink: readonly Occupancy[],
-): WordRoom | undefined {
-  if (link.words === '') return undefined
+  layout: StageLayout,
+  occupied: readonly Occupancy[],
+): TextSlot | undefined {
+  if (link.faultLabel === '') return undefined
   const { box, sizes } = layout
   const { small, unit } = sizes
-  const share = shareOfSign(link, a, b, layout)
-  // Where what was blocked is marked, no words stand.
-  const aside = link.state === 'whole' ? share : share > 0.5 ? share - 0.18 : share + 0.18
-  const width = link.words.length * LETTER * small
+  const iconAt = getLinkIconFraction(link, a, b, layout)
+  // Leave space for the markers of blocked messages.
+  const preferred = link.state === 'whole' ? iconAt : iconAt > 0.5 ? iconAt - 0.18 : iconAt + 0.18
+  const width = link.faultLabel.length * CHAR_WIDTH_EM * small
   const isSteep = Math.abs(b.y - a.y) > Math.abs(b.x - a.x) * 0.6
-  const at = (along: number, side: 1 | -1, away: number): WordRoom => {
-    const { x, y } = between(a, b, along)
+  const at = (along: number, side: 1 | -1, offset: number): TextSlot => {
+    const { x, y } = lerpPoint(a, b, along)
     return isSteep
-      ? alone(x + side * 18 * unit, y, side > 0 ? 'start' : 'end', width)
-      : alone(x, y + side * (small * 0.65 + 12 * unit + away * small), 'middle', width)
+      ? singleLineSlot(x + side * 18 * unit, y, side > 0 ? 'start' : 'end', width)
+      : singleLineSlot(x, y + side * (small * 0.65 + 12 * unit + offset * small), 'middle', width)
   }
   const sides = [1, -1] as const
   return [0, 1, 2]
-    .flatMap((away) => [aside, share, 0.35, 0.65].flatMap((along) => sides.map((side) => at(along, side, away))))
-    .find((room) => isClear(rectOfWords(room, sizes), ink, box))
+    .flatMap((offset) =>
+      [preferred, iconAt, 0.35, 0.65].flatMap((along) => sides.map((side) => at(along, side, offset))),
+    )
+    .find((slot) => isRectFree(getTextSlotRect(slot, sizes), occupied, box))
 }

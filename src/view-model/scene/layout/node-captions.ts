@@ -1,65 +1,64 @@
-import { withoutReign } from '../labels.ts'
-import { edgesOf } from './node-extents.ts'
+import { stripTermSuffix } from '../packet-labels.ts'
+import { getStageBounds } from './node-extents.ts'
 import { clamp, type Point } from './geometry.ts'
-import { isClear, type Occupancy, type Measure } from './occupancy.ts'
-import type { Layout } from './layout.ts'
-import { rectOfWords } from './slots.ts'
-import { LINE, type WordRoom } from './label-slots.ts'
+import { isRectFree, type Occupancy, type MeasureText } from './occupancy.ts'
+import type { StageLayout } from './stage-layout.ts'
+import { getTextSlotRect } from './node-slots.ts'
+import { LINE_HEIGHT, type TextSlot } from './label-slots.ts'
 
-/** One line about a node; `as` says what about it. */
-export interface Line {
-  readonly as: string
+/** One line of a node's caption. `kind` identifies what the line describes. */
+export interface CaptionLine {
+  readonly kind: string
   readonly text: string
 }
 
-export interface About {
-  readonly lines: readonly Line[]
-  readonly room: WordRoom
+export interface NodeCaption {
+  readonly lines: readonly CaptionLine[]
+  readonly slot: TextSlot
 }
 
-/** A node with all that belongs to it: how far that reaches from its middle. */
-export interface Reach extends Point {
+/** A node's center, and how far the node and its attachments extend from it. */
+export interface NodeExtent extends Point {
   readonly beside: number
   readonly above: number
   readonly below: number
 }
 
-/** Between words and whatever else there is. */
-const AIR = 3
+const PADDING = 3
 
 /**
- * Where the lines about a node stand, all of them whole: below it if they can, broken in two if they must, else beside or above it. Where
- * there is no room for all, the last ones are left out; undefined: for none.
+ * Places a node's caption below it, or else beside or above it, wrapping or shortening lines if needed. Drops the last
+ * lines if not all fit, and returns `undefined` if none does.
  */
-export function roomForAbout(
-  wanted: readonly Line[],
-  node: Reach,
-  ink: readonly Occupancy[],
-  { box, sizes }: Pick<Layout, 'box' | 'sizes'>,
-  measure: Measure,
-): About | undefined {
+export function placeNodeCaption(
+  wanted: readonly CaptionLine[],
+  node: NodeExtent,
+  occupied: readonly Occupancy[],
+  { box, sizes }: Pick<StageLayout, 'box' | 'sizes'>,
+  measure: MeasureText,
+): NodeCaption | undefined {
   const { small } = sizes
-  const edges = edgesOf(box)
-  const roomOf = (lines: readonly Line[], side: (typeof SIDES)[number]): WordRoom => {
-    const width = Math.max(...lines.map(({ text }) => measure(text, small))) + AIR
-    const [half, high] = [(small * LINE) / 2, (lines.length - 1) * small * LINE]
+  const bounds = getStageBounds(box)
+  const getSlot = (lines: readonly CaptionLine[], side: (typeof SIDES)[number]): TextSlot => {
+    const width = Math.max(...lines.map(({ text }) => measure(text, small))) + PADDING
+    const [half, height] = [(small * LINE_HEIGHT) / 2, (lines.length - 1) * small * LINE_HEIGHT]
     const block = { lines: lines.length, width }
-    if (side === 'right') return { ...block, x: node.x + node.beside, y: node.y - high / 2, anchor: 'start' }
-    if (side === 'left') return { ...block, x: node.x - node.beside, y: node.y - high / 2, anchor: 'end' }
-    const x = clamp(node.x, edges.left + width / 2 + 1, edges.right - width / 2 - 1)
-    const y = side === 'below' ? node.y + node.below + half : node.y - node.above - half - high
+    if (side === 'right') return { ...block, x: node.x + node.beside, y: node.y - height / 2, anchor: 'start' }
+    if (side === 'left') return { ...block, x: node.x - node.beside, y: node.y - height / 2, anchor: 'end' }
+    const x = clamp(node.x, bounds.left + width / 2 + 1, bounds.right - width / 2 - 1)
+    const y = side === 'below' ? node.y + node.below + half : node.y - node.above - half - height
     return { ...block, x, y, anchor: 'middle' }
   }
   for (let count = wanted.length; count > 0; count--) {
-    const whole = wanted.slice(0, count)
-    const brief = whole.map((line) => ({ ...line, text: withoutReign(line.text) }))
+    const full = wanted.slice(0, count)
+    const brief = full.map((line) => ({ ...line, text: stripTermSuffix(line.text) }))
     for (const side of SIDES) {
-      for (const lines of [() => whole, () => whole.flatMap(halves), () => brief]) {
-        const room = roomOf(lines(), side)
-        const rect = rectOfWords(room, sizes)
-        // A line is higher than its letters.
+      for (const lines of [() => full, () => full.flatMap(wrapInTwo), () => brief]) {
+        const slot = getSlot(lines(), side)
+        const rect = getTextSlotRect(slot, sizes)
+        // The line box is taller than its glyphs.
         const letters = { ...rect, top: rect.top + small * 0.12, bottom: rect.bottom - small * 0.12 }
-        if (isClear(letters, ink, box)) return { lines: lines(), room }
+        if (isRectFree(letters, occupied, box)) return { lines: lines(), slot }
       }
     }
   }
@@ -68,13 +67,12 @@ export function roomForAbout(
 
 const SIDES = ['below', 'right', 'left', 'above'] as const
 
-/** A shorter line is not worth breaking. */
-const SHORT = 10
+const MIN_WRAP_LENGTH = 10
 
-/** At the space nearest to its middle. */
-function halves({ as, text }: Line): readonly Line[] {
+/** Splits a line at the space nearest to its middle. */
+function wrapInTwo({ kind, text }: CaptionLine): readonly CaptionLine[] {
   const spaces = [...text.matchAll(/ /g)].map(({ index }) => index)
   const [at] = spaces.toSorted((a, b) => Math.abs(a - text.length / 2) - Math.abs(b - text.length / 2))
-  if (at === undefined || text.length < SHORT) return [{ as, text }]
-  return [text.slice(0, at), text.slice(at + 1)].map((half) => ({ as, text: half }))
+  if (at === undefined || text.length < MIN_WRAP_LENGTH) return [{ kind, text }]
+  return [text.slice(0, at), text.slice(at + 1)].map((half) => ({ kind, text: half }))
 }

@@ -1,24 +1,24 @@
 import { rectAround, type Point, type Rect } from './geometry.ts'
-import { clientNameSize, type Box, type Sizes } from './sizes.ts'
+import { getClientNameFontSize, type StageBox, type StageSizes } from './stage-sizes.ts'
 
-export const MARGIN = 3
+export const STAGE_MARGIN = 3
 
-export const edgesOf = ({ width, height }: Box): Rect => ({
-  left: MARGIN,
-  top: MARGIN,
-  right: width - MARGIN,
-  bottom: height - MARGIN,
+export const getStageBounds = ({ width, height }: StageBox): Rect => ({
+  left: STAGE_MARGIN,
+  top: STAGE_MARGIN,
+  right: width - STAGE_MARGIN,
+  bottom: height - STAGE_MARGIN,
 })
 
-/** Above a disc, in units: its crown. */
-export const CROWN = 37
-/** Around it, in units: the timer's arc, the ring of what is selected. */
-export const RIM = 9
+/** Space above a disc for the leader's crown, in multiples of `sizes.unit`. */
+export const CROWN_HEIGHT = 37
+/** Space around a disc for the timer arc and the selection ring, in multiples of `sizes.unit`. */
+export const RIM_WIDTH = 9
 
-/** Of a client, below its square: as wide as the drawing lets it be. */
-export function nameOf({ x, y }: Point, sizes: Sizes): Rect {
+/** Returns the largest rectangle that a client's name can occupy below its square. */
+export function getClientNameRect({ x, y }: Point, sizes: StageSizes): Rect {
   const { client, unit } = sizes
-  const px = clientNameSize(sizes)
+  const px = getClientNameFontSize(sizes)
   const half = Math.max(client + 14 * unit, 1.6 * px)
   return {
     left: x - half,
@@ -28,12 +28,12 @@ export function nameOf({ x, y }: Point, sizes: Sizes): Rect {
   }
 }
 
-/** A server with its crown, or a client with its name. */
-export function bodyOf({ x, y, client: isClient }: Point & { readonly client: boolean }, sizes: Sizes): Rect {
+/** Returns the bounding box of a server including its crown, or of a client including its name. */
+export function getNodeRect({ x, y, client: isClient }: Point & { readonly client: boolean }, sizes: StageSizes): Rect {
   const { radius, client, unit } = sizes
-  const half = (isClient ? client : radius) + RIM * unit
+  const half = (isClient ? client : radius) + RIM_WIDTH * unit
   const { left, top, right, bottom } = rectAround({ x, y }, half, half)
   return isClient
-    ? { left, top, right, bottom: bottom + clientNameSize(sizes) * 1.3 }
-    : { left, top: y - radius - CROWN * unit, right, bottom }
+    ? { left, top, right, bottom: bottom + getClientNameFontSize(sizes) * 1.3 }
+    : { left, top: y - radius - CROWN_HEIGHT * unit, right, bottom }
 }

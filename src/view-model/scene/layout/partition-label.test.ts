@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest'
-import { cluster } from '../testing/stage.ts'
-import { layoutOf, parted } from './layout.ts'
-import { rectOfWords } from './slots.ts'
-import { roomForSince } from './partition-label.ts'
-import { stages } from './testing/clashes.ts'
+import { stubCluster } from '../testing/world-builders.ts'
+import { layOutSmallCluster, applyPartitionToLayout } from './stage-layout.ts'
+import { getTextSlotRect } from './node-slots.ts'
+import { findPartitionLabelSlot } from './partition-label.ts'
+import { testStages } from './testing/overlaps.ts'
 
-test.each(Object.entries(stages))('on a %s the crack touches no word that says since when', (_, box) => {
-  const all = cluster(3, 1)
+test.each(Object.entries(testStages))('keeps the partition label clear of the crack on stage %s', (_, box) => {
+  const all = stubCluster(3, 1)
   const sides = [
     ['n1', 'c1'],
     ['n2', 'n3'],
   ]
-  const layout = parted(layoutOf(all, sides, box), all, sides)
-  const room = roomForSince(layout, new Set(['c1']))
-  if (!room) throw new Error('it is said nowhere')
-  const { left, right, top, bottom } = rectOfWords(room, layout.sizes)
-  const beside = layout.faults.flatMap((fault) => fault.filter(({ y }) => y > top && y < bottom))
+  const layout = applyPartitionToLayout(layOutSmallCluster(all, sides, box), all, sides)
+  const slot = findPartitionLabelSlot(layout, new Set(['c1']))
+  if (!slot) throw new Error('expected a slot for the label')
+  const { left, right, top, bottom } = getTextSlotRect(slot, layout.sizes)
+  const beside = layout.cracks.flatMap((crack) => crack.filter(({ y }) => y > top && y < bottom))
   const gaps = beside.map(({ x }) => Math.max(left - x, x - right))
   expect(Math.min(...gaps)).toBeGreaterThan(5)
 })

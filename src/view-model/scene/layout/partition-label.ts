@@ -1,60 +1,62 @@
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { CrackPath } from './crack.ts'
-import { bodyOf, edgesOf } from './node-extents.ts'
-import { isWithin, meeting, overlap } from './geometry.ts'
-import type { Layout } from './layout.ts'
-import { rectOfWords, rectsOf } from './slots.ts'
-import { alone, type WordRoom } from './label-slots.ts'
+import type { CrackPath } from './crack-path.ts'
+import { getNodeRect, getStageBounds } from './node-extents.ts'
+import { isRectWithin, intersectSegments, rectsOverlap } from './geometry.ts'
+import type { StageLayout } from './stage-layout.ts'
+import { getTextSlotRect, getSlotRects } from './node-slots.ts'
+import { singleLineSlot, type TextSlot } from './label-slots.ts'
 
-/** Of `cut at 5.05 s`, in its type. */
-const WIDTH = 7.4
+/** Width of a label such as `cut at 5.05 s`, in multiples of the font size. */
+const LABEL_WIDTH_EM = 7.4
 
-/** Since when: beside the first crack, as low as possible, on its left rather than its right. Undefined: there is no room. */
-export const roomForSince = memoizeWeak((layout: Layout, clients: ReadonlySet<string>): WordRoom | undefined => {
-  const {
-    box,
-    sizes,
-    places,
-    rooms,
-    regions,
-    faults: [fault],
-  } = layout
-  if (!fault) return undefined
-  const taken = [
-    ...regions.map(({ rect }) => rect),
-    ...[...places].flatMap(([id, place]) => [
-      bodyOf({ ...place, client: clients.has(id) }, sizes),
-      ...rectsOf(rooms.get(id), sizes),
-    ]),
-  ]
-  const away = 14 * Math.max(sizes.unit, 0.6)
-  const half = sizes.small * 0.7
-  for (const share of [1, 0.75, 0.5, 0.25, 0]) {
-    const y = Math.min(Math.max(share * box.height, sizes.small), box.height - sizes.small * 1.4)
-    const xs = xsWithin(fault, y - half, y + half, box.width)
-    if (xs.length === 0) continue
-    for (const anchor of ['end', 'start'] as const) {
-      const x = anchor === 'end' ? Math.min(...xs) - away : Math.max(...xs) + away
-      const room = alone(x, y, anchor, sizes.small * WIDTH)
-      const rect = rectOfWords(room, sizes)
-      if (isWithin(rect, edgesOf(box)) && !taken.some((other) => overlap(rect, other))) return room
+/** Finds a free slot, if any, for the partition's start time: beside the first crack, preferably low and left. */
+export const findPartitionLabelSlot = memoizeWeak(
+  (layout: StageLayout, clients: ReadonlySet<string>): TextSlot | undefined => {
+    const {
+      box,
+      sizes,
+      positions,
+      slots,
+      regionLabels,
+      cracks: [crack],
+    } = layout
+    if (!crack) return undefined
+    const taken = [
+      ...regionLabels.map(({ rect }) => rect),
+      ...[...positions].flatMap(([id, position]) => [
+        getNodeRect({ ...position, client: clients.has(id) }, sizes),
+        ...getSlotRects(slots.get(id), sizes),
+      ]),
+    ]
+    const gap = 14 * Math.max(sizes.unit, 0.6)
+    const half = sizes.small * 0.7
+    for (const fraction of [1, 0.75, 0.5, 0.25, 0]) {
+      const y = Math.min(Math.max(fraction * box.height, sizes.small), box.height - sizes.small * 1.4)
+      const xs = getCrackXs(crack, y - half, y + half, box.width)
+      if (xs.length === 0) continue
+      for (const anchor of ['end', 'start'] as const) {
+        const x = anchor === 'end' ? Math.min(...xs) - gap : Math.max(...xs) + gap
+        const slot = singleLineSlot(x, y, anchor, sizes.small * LABEL_WIDTH_EM)
+        const rect = getTextSlotRect(slot, sizes)
+        if (isRectWithin(rect, getStageBounds(box)) && !taken.some((other) => rectsOverlap(rect, other))) return slot
+      }
     }
-  }
-  return undefined
-})
+    return undefined
+  },
+)
 
-/** Where the crack is, from one height to another: it goes to and fro beside a word. */
-const xsWithin = (fault: CrackPath, top: number, bottom: number, width: number): readonly number[] => [
-  ...fault.filter(({ y }) => y > top && y < bottom).map(({ x }) => x),
-  ...[top, bottom].flatMap((y) => xAt(fault, y, width) ?? []),
+/** Returns the x coordinates of the crack's zigzag between `top` and `bottom`. */
+const getCrackXs = (crack: CrackPath, top: number, bottom: number, width: number): readonly number[] => [
+  ...crack.filter(({ y }) => y > top && y < bottom).map(({ x }) => x),
+  ...[top, bottom].flatMap((y) => getCrackXAt(crack, y, width) ?? []),
 ]
 
-/** Where a level line meets the crack. */
-function xAt(fault: CrackPath, y: number, width: number): number | undefined {
-  for (let i = 1; i < fault.length; i++) {
-    const [c, d] = [fault[i - 1], fault[i]]
-    const share = c && d && meeting({ x: 0, y }, { x: width, y }, c, d)
-    if (share !== undefined) return share * width
+/** Returns the x coordinate at which the crack crosses the height `y`. */
+function getCrackXAt(crack: CrackPath, y: number, width: number): number | undefined {
+  for (let i = 1; i < crack.length; i++) {
+    const [c, d] = [crack[i - 1], crack[i]]
+    const fraction = c && d && intersectSegments({ x: 0, y }, { x: width, y }, c, d)
+    if (fraction !== undefined) return fraction * width
   }
   return undefined
 }

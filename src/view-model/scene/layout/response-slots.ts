@@ -1,54 +1,59 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { isCracked } from './crack.ts'
-import { bodyOf } from './node-extents.ts'
-import { distance, touches, type Point, type Rect } from './geometry.ts'
-import { isClear, middleOf, type Occupancy } from './occupancy.ts'
-import type { Layout } from './layout.ts'
-import { placesAround } from './receipt-slots.ts'
-import type { Standing } from './slots.ts'
+import { touchesCrack } from './crack-path.ts'
+import { getNodeRect } from './node-extents.ts'
+import { distance, segmentTouchesRect, type Point, type Rect } from './geometry.ts'
+import { isRectFree, getRectCenter, type Occupancy } from './occupancy.ts'
+import type { StageLayout } from './stage-layout.ts'
+import { getCandidateRectsAround } from './receipt-slots.ts'
+import type { PlacedNode } from './node-slots.ts'
 
-/** One way to write an answer: its width and height in px, and how much worse it is than the best way, in links that are covered. */
-export interface Card extends Point {
+/** One format of a response card: its width `x` and height `y` in pixels, and its cost in units of covered links. */
+export interface ResponseCardSize extends Point {
   readonly cost: number
 }
 
-/** In links that it covers: each place further down the list, to lie across a crack, and to reach nearer to somebody else. */
-const COST = { later: 0.06, crack: 2, astray: 3 }
-/** Between it and whatever else there is, in px. */
-const AIR = 3
+/**
+ * Placement costs, where covering one link costs 1: per rank, for crossing a crack, and for being nearer to another
+ * client.
+ */
+const COST = { rank: 0.06, crack: 2, ambiguous: 3 }
+const PADDING = 3
 
 /**
- * Where an answer stands beside its client, and as which of its `cards`: on nothing, on few of the `lines` along which messages fly, and
- * plainly nearer to its client than to any other. Undefined: there is no room for any.
+ * Chooses one of `cards` and a free slot for it beside `client`. Prefers slots that cover few links and are nearer to
+ * this client than to others. Returns `undefined` if no card fits.
  */
-export function roomForAnswer<Shape extends Card>(
+export function findResponseSlot<Shape extends ResponseCardSize>(
   client: NodeId,
   cards: readonly Shape[],
-  nodes: readonly Standing[],
-  { ink, lines }: { readonly ink: readonly Occupancy[]; readonly lines: readonly (readonly [Point, Point])[] },
-  { box, sizes, faults }: Pick<Layout, 'box' | 'sizes' | 'faults'>,
-): { readonly card: Shape; readonly room: Rect } | undefined {
+  nodes: readonly PlacedNode[],
+  {
+    occupied,
+    links,
+  }: { readonly occupied: readonly Occupancy[]; readonly links: readonly (readonly [Point, Point])[] },
+  { box, sizes, cracks }: Pick<StageLayout, 'box' | 'sizes' | 'cracks'>,
+): { readonly card: Shape; readonly slot: Rect } | undefined {
   const node = nodes.find(({ id }) => id === client)
   if (!node) return undefined
-  const others = nodes.filter((each) => each.client && each !== node)
-  const taken = [...ink, ...others.map((each) => bodyOf(each, sizes))]
-  const costOf = (room: Rect): number => {
-    const y = middleOf(room).y
-    const ends = [room.left, room.right].map((x) => ({ x, y }))
-    const isAstray = others.some((other) => ends.some((end) => distance(other, end) < distance(node, end)))
-    const covered = lines.filter(([from, to]) => touches(room, from, to)).length
-    return covered + (isAstray ? COST.astray : 0) + (isCracked(room, faults) ? COST.crack : 0)
+  const others = nodes.filter((other) => other.client && other !== node)
+  const taken = [...occupied, ...others.map((other) => getNodeRect(other, sizes))]
+  const costOf = (slot: Rect): number => {
+    const y = getRectCenter(slot).y
+    const ends = [slot.left, slot.right].map((x) => ({ x, y }))
+    const isAmbiguous = others.some((other) => ends.some((end) => distance(other, end) < distance(node, end)))
+    const covered = links.filter(([from, to]) => segmentTouchesRect(slot, from, to)).length
+    return covered + (isAmbiguous ? COST.ambiguous : 0) + (touchesCrack(slot, cracks) ? COST.crack : 0)
   }
-  let best: { readonly card: Shape; readonly room: Rect; readonly cost: number } | undefined
+  let best: { readonly card: Shape; readonly slot: Rect; readonly cost: number } | undefined
   for (const card of cards) {
-    for (const [place, room] of placesAround(node, card.x, card.y, sizes).entries()) {
-      const least = card.cost + place * COST.later
-      if (best && best.cost <= least) break
-      const { left, top, right, bottom } = room
-      const airy = { left: left - AIR, top: top - AIR, right: right + AIR, bottom: bottom + AIR }
-      if (!isClear(airy, taken, box)) continue
-      const cost = least + costOf(room)
-      if (!best || cost < best.cost) best = { card, room, cost }
+    for (const [rank, slot] of getCandidateRectsAround(node, card.x, card.y, sizes).entries()) {
+      const baseCost = card.cost + rank * COST.rank
+      if (best && best.cost <= baseCost) break
+      const { left, top, right, bottom } = slot
+      const padded = { left: left - PADDING, top: top - PADDING, right: right + PADDING, bottom: bottom + PADDING }
+      if (!isRectFree(padded, taken, box)) continue
+      const cost = baseCost + costOf(slot)
+      if (!best || cost < best.cost) best = { card, slot, cost }
     }
   }
   return best

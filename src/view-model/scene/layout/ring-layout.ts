@@ -1,14 +1,18 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { standing, type Layout } from './layout.ts'
-import { regionNames } from './region-names.ts'
-import type { Placeable } from './regions.ts'
-import { namesOutside, ringOf } from './ring.ts'
-import type { Box } from './sizes.ts'
+import { toPlacedNodes, type StageLayout } from './stage-layout.ts'
+import { placeRegionLabels } from './region-labels.ts'
+import type { LayoutNode } from './stage-columns.ts'
+import { getRingNameSlots, placeOnRing } from './ring-placement.ts'
+import type { StageBox } from './stage-sizes.ts'
 
-/** Where everything stands when there are very many: on one ring, with names where there is room for them. */
-export function ringLayoutOf(nodes: readonly Placeable[], apart: readonly (readonly NodeId[])[], box: Box): Layout {
-  const ring = ringOf(nodes, apart, box)
-  const rooms = namesOutside(ring)
-  const regions = regionNames(nodes, standing(nodes, ring.places), rooms, box, ring.sizes)
-  return { box, ...ring, rooms, regions, grounds: [], faults: [] }
+/** Lays out a large cluster on a single ring, with names where they fit. */
+export function layOutLargeCluster(
+  nodes: readonly LayoutNode[],
+  plannedSides: readonly (readonly NodeId[])[],
+  box: StageBox,
+): StageLayout {
+  const ring = placeOnRing(nodes, plannedSides, box)
+  const slots = getRingNameSlots(ring)
+  const regionLabels = placeRegionLabels(nodes, toPlacedNodes(nodes, ring.positions), slots, box, ring.sizes)
+  return { box, ...ring, slots, regionLabels, areas: [], cracks: [] }
 }

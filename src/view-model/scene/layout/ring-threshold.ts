@@ -1,4 +1,4 @@
-/** From so many nodes on there is no room for all that could be said about each: they share a ring. */
-const RING_FROM = 13
+/** Clusters of this size or larger are drawn as a ring, because there is no space for per-node details. */
+const MIN_RING_NODES = 13
 
-export const isRing = (nodes: number): boolean => nodes >= RING_FROM
+export const usesRingLayout = (nodeCount: number): boolean => nodeCount >= MIN_RING_NODES

@@ -3,79 +3,79 @@ import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { LogOrder } from '../../../core/engine/scenario.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
-import { Clocks } from '../spacetime/clocks.ts'
-import type { Relation } from '../spacetime/causal-cone.ts'
-import { futureOf, Order, pastOf } from '../spacetime/happens-before.ts'
-import { nameOf } from '../display-names.ts'
-import { narrate, pillText, type Story } from '../narrate.ts'
-import { requestText } from '../requests.ts'
+import { ClockHistory } from '../spacetime/clock-history.ts'
+import type { CausalRelation } from '../spacetime/causal-cone.ts'
+import { getCausalFuture, HappensBefore, getCausalPast } from '../spacetime/happens-before.ts'
+import { getNodeName } from '../display-names.ts'
+import { narrateEvent, formatMessageText, type NarrationContext } from '../narrate.ts'
+import { formatRequest } from '../format-requests.ts'
 import { strings } from './strings.ts'
 
-/** What a server has written down, and all that is left of the run for those who come later. */
+/** A line in a server's log: the evidence that an operator would have after an incident. */
 export interface LogLine {
-  /** That of its event. */
+  /** Trace id of the line's event. */
   readonly id: number
   readonly node: NodeId
-  /** What the clock of its writer showed. */
+  /** Timestamp by the server's own clock. */
   readonly wall: Micros
-  /** The request that it is about; left out: about none. */
+  /** The client request that caused the line, if any. */
   readonly request?: Op
 }
 
-/** The logs of all servers of a run. It learns as the run is played, and looks at each event once. */
-export class LogBook {
+/** The logs of all servers of a run. Built incrementally during playback; each event is processed once. */
+export class MergedLog {
   private readonly timeline: Timeline
-  private readonly order: Order
-  private readonly clocks: Clocks
+  private readonly order: HappensBefore
+  private readonly clocks: ClockHistory
   private readonly clients: ReadonlySet<NodeId>
   private readonly lines: LogLine[] = []
-  /** By the id of an event: what was asked and has led to it. */
+  /** The request that caused each event, by trace id. */
   private readonly requests: (Op | undefined)[] = []
 
   constructor(timeline: Timeline) {
     const { plan } = timeline
     this.timeline = timeline
-    this.order = new Order(plan.script)
-    this.clocks = new Clocks(plan)
+    this.order = new HappensBefore(plan.script)
+    this.clocks = new ClockHistory(plan)
     this.clients = new Set(plan.nodes.flatMap(({ id, client }) => (client ? [id] : [])))
   }
 
-  /** All that had been written at a moment. */
+  /** Returns all lines written up to `moment`, in the given order. */
   linesAt(moment: Moment, by: LogOrder): readonly LogLine[] {
     const { trace } = this.timeline
     const count = this.timeline.traceCount(moment)
     for (let id = this.order.size; id < count; id++) {
       const event = trace[id]
-      if (event) this.learn(event)
+      if (event) this.addEvent(event)
     }
-    return sorted(
+    return sortLines(
       this.lines.filter(({ id }) => id < count),
       by,
     )
   }
 
-  /** Of lines, by their ids, how each stands to one of them: whether one can have heard of the other. */
-  around(line: number): (other: number) => Exclude<Relation, 'itself'> {
+  /** Returns a function that gives the happens-before relation of another log line to `line`. Both are trace ids. */
+  relationTo(line: number): (other: number) => Exclude<CausalRelation, 'itself'> {
     const { trace } = this.timeline
     const stepOf = (id: number) => trace[id]?.step ?? -1
     const stepsOf = (events: ReadonlySet<number>) => new Set([...events].map(stepOf))
-    // What a server does in one step it does at once: what it says then is no earlier than what it notes.
+    // A step is atomic: a message sent in it counts as caused by all of its log lines.
     let first = line
     while (first > 0 && stepOf(first - 1) === stepOf(line)) first--
-    const past = stepsOf(pastOf(this.order, line))
-    const future = stepsOf(futureOf(this.order, first))
+    const past = stepsOf(getCausalPast(this.order, line))
+    const future = stepsOf(getCausalFuture(this.order, first))
     return (other) => {
       if (stepOf(other) === stepOf(line)) return this.isAbove(other, line) ? 'before' : 'after'
       return past.has(stepOf(other)) ? 'before' : future.has(stepOf(other)) ? 'after' : 'concurrent'
     }
   }
 
-  private learn(event: TraceEvent): void {
+  private addEvent(event: TraceEvent): void {
     this.order.add(event)
     this.clocks.add(event)
     const request = this.requestOf(event)
     this.requests.push(request)
-    if (!('node' in event) || !this.isWritten(event)) return
+    if (!('node' in event) || !this.isLogged(event)) return
     const { id, node, at } = event
     const wall = at + this.clocks.offsetAt(node, at)
     const { trace } = this.timeline
@@ -83,20 +83,20 @@ export class LogBook {
     this.lines.splice(above + 1, 0, { id, node, wall, ...(request && { request }) })
   }
 
-  /** Of two lines of one step: what a server notes is why it answers as it does, though it may have answered first. */
-  private isAbove(one: number, other: number): boolean {
-    const answers = (id: number) => this.timeline.trace[id]?.kind === 'send'
-    return answers(one) === answers(other) ? one < other : answers(other)
+  /** Returns true if `a` is listed before `b` within one step. Notes go before responses, since they explain them. */
+  private isAbove(a: number, b: number): boolean {
+    const isResponse = (id: number) => this.timeline.trace[id]?.kind === 'send'
+    return isResponse(a) === isResponse(b) ? a < b : isResponse(b)
   }
 
-  /** What a timer does, it does for nobody. */
+  /** Returns the request that caused an event. Events caused by a timer belong to no request. */
   private requestOf(event: TraceEvent): Op | undefined {
     if (event.kind === 'call') return event.op
     return event.kind === 'timer' ? undefined : this.requests[event.cause]
   }
 
-  /** Servers note what they decide and what they answer. Nobody notes that it has died, or what never reached it. */
-  private isWritten(event: TraceEvent): boolean {
+  /** Returns true for a server's notes, restarts and responses. It cannot log its own crash or a lost message. */
+  private isLogged(event: TraceEvent): boolean {
     switch (event.kind) {
       case 'note':
         return !this.clients.has(event.node)
@@ -110,31 +110,27 @@ export class LogBook {
   }
 }
 
-/**
- * By the times in the lines; or those of one request together, in the order in which each began, and last what is about none; or so
- * that all that has led to a line stands above it.
- */
-function sorted(lines: readonly LogLine[], by: LogOrder): readonly LogLine[] {
+/** Sorts lines by timestamp, by request (in order of first appearance, lines without one last), or causally. */
+function sortLines(lines: readonly LogLine[], by: LogOrder): readonly LogLine[] {
   if (by === 'cause') return lines
   if (by === 'clock') return lines.toSorted((a, b) => a.wall - b.wall)
-  const places = new Map<string, number>()
-  for (const { request } of lines) if (request && !places.has(request.id)) places.set(request.id, places.size)
-  const placeOf = ({ request }: LogLine) => places.get(request?.id ?? '') ?? places.size
-  return lines.toSorted((a, b) => placeOf(a) - placeOf(b))
+  const ranks = new Map<string, number>()
+  for (const { request } of lines) if (request && !ranks.has(request.id)) ranks.set(request.id, ranks.size)
+  const rankOf = ({ request }: LogLine) => ranks.get(request?.id ?? '') ?? ranks.size
+  return lines.toSorted((a, b) => rankOf(a) - rankOf(b))
 }
 
-/** Of a run there is one. */
-export const logBookOf = memoizeWeak((timeline: Timeline) => new LogBook(timeline))
+export const getMergedLog = memoizeWeak((timeline: Timeline) => new MergedLog(timeline))
 
-/** A line in words: an answer with the request that it answers, everything else as the run tells it. */
-export function lineText({ id, node, request }: LogLine, story: Story): string {
-  const { plan, trace } = story
+/** Formats a log line. A response is shown with its request; other events use `narrateEvent`. */
+export function formatLogLine({ id, node, request }: LogLine, context: NarrationContext): string {
+  const { plan, trace } = context
   const event = trace[id]
-  if (event?.kind !== 'send' || !request) return event ? narrate(event, story) : ''
-  return strings.answers({
-    server: nameOf(plan, node),
-    client: nameOf(plan, event.birth.to),
-    request: requestText(request, plan),
-    answer: pillText(event.message, plan),
+  if (event?.kind !== 'send' || !request) return event ? narrateEvent(event, context) : ''
+  return strings.response({
+    server: getNodeName(plan, node),
+    client: getNodeName(plan, event.birth.to),
+    request: formatRequest(request, plan),
+    answer: formatMessageText(event.message, plan),
   })
 }

@@ -3,29 +3,29 @@ import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import { protocol as primaryBackup } from '../../../content/protocols/primary-backup/protocol.ts'
 import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
 import { scenario as e3 } from '../../../content/scenarios/e3-write-concern.ts'
-import { DiagramModel, marksAround } from './diagram-model.ts'
-import { Cone } from './causal-cone.ts'
-import { hitAt, yOf, type DiagramCoordinates } from './coordinates.ts'
-import { togetherAt } from '../fault-intervals.ts'
-import { concurrencyText } from './concurrency-text.ts'
-import { cluster, played, told } from './testing/runs.ts'
+import { DiagramModel, getMarksAround } from './diagram-model.ts'
+import { CausalCone } from './causal-cone.ts'
+import { findEventAtPoint, getLaneY, type DiagramCoordinates } from './coordinates.ts'
+import { getReconnectTime } from '../fault-intervals.ts'
+import { describeConcurrentEvents } from './concurrency-text.ts'
+import { raftScenario, simulateToEnd, buildFullDiagram } from './testing/diagram-fixtures.ts'
 
-/** The run that the page opens on. */
-const timeline = played(applyVariant(e3, 'opening'), primaryBackup)
-const chronicle = told(timeline)
-const { trace } = chronicle
-const idOf = (isIt: (event: (typeof trace)[number]) => boolean): number => {
-  const found = trace.find(isIt)
-  if (!found) throw new Error('it happened')
+/** The app's default scenario. */
+const timeline = simulateToEnd(applyVariant(e3, 'opening'), primaryBackup)
+const diagram = buildFullDiagram(timeline)
+const { trace } = diagram
+const idOf = (matches: (event: (typeof trace)[number]) => boolean): number => {
+  const found = trace.find(matches)
+  if (!found) throw new Error('expected a matching event')
   return found.id
 }
-/** Ana's x = 2, on its way to S1. */
+/** The send event of Ana's x = 2 to S1. */
 const lostWrite = idOf((event) => event.kind === 'send' && event.node === 'c1' && event.at === 3_900_000)
 
-describe('the lost write', () => {
-  const cone = new Cone(chronicle, lostWrite)
+describe('causal cone of the lost write', () => {
+  const cone = new CausalCone(diagram, lostWrite)
 
-  test('its past and its future', () => {
+  test('classifies events as before or after the write', () => {
     const arrival = idOf((event) => event.kind === 'deliver' && event.send === lostWrite)
     const rolledBack = idOf((event) => event.kind === 'note' && event.note === 'rolledBack')
     const first = idOf((event) => event.kind === 'return' && event.node === 'c1')
@@ -37,63 +37,63 @@ describe('the lost write', () => {
     ])
   })
 
-  test('S2 is elected knowing nothing of it, and its lane says so', () => {
-    expect(concurrencyText(chronicle, cone)).toMatch(/^Concurrent with S2’s election, Ben’s x = 7, .*more\.$/)
-    const { until, from } = cone.reachOf('n2')
+  test("reports S2's election as concurrent with the write", () => {
+    expect(describeConcurrentEvents(diagram, cone)).toMatch(/^Concurrent with S2’s election, Ben’s x = 7, .*more\.$/)
+    const { until, from } = cone.boundsOf('n2')
     expect(until).toBeLessThan(3_900_000)
     expect(from).toBeGreaterThan(8_550_000)
   })
 
-  test('its future grows while the run goes on, as if it had been asked for later', () => {
+  test('grows incrementally to the same future as a cone built later', () => {
     const growing = new DiagramModel(timeline)
     growing.advance(timeline.momentAt(4_200_000))
-    const early = new Cone(growing, lostWrite)
+    const early = new CausalCone(growing, lostWrite)
     const before = early.future.size
     growing.advance(timeline.frontier)
     early.grow()
     expect(early.future.size).toBeGreaterThan(before)
     expect([...early.future]).toEqual([...cone.future])
-    expect(early.reachOf('n2')).toEqual(cone.reachOf('n2'))
+    expect(early.boundsOf('n2')).toEqual(cone.boundsOf('n2'))
   })
 })
 
-describe('the sheet', () => {
-  const sheet: DiagramCoordinates = {
+describe('diagram coordinates', () => {
+  const coords: DiagramCoordinates = {
     scale: 1 / 10_000,
     left: 0,
     right: 1200,
-    again: 0,
-    lanes: chronicle.lanes,
-    pitch: 40,
-    first: 20,
+    repeatLabelX: 0,
+    lanes: diagram.lanes,
+    laneSpacing: 40,
+    firstLaneY: 20,
   }
 
-  test('lanes are a pitch apart', () => {
-    expect(chronicle.lanes.map((node) => yOf(sheet, node))).toEqual([20, 60, 100, 140, 180])
-    expect(yOf(sheet, 'nobody')).toBeUndefined()
+  test('spaces lanes evenly', () => {
+    expect(diagram.lanes.map((node) => getLaneY(coords, node))).toEqual([20, 60, 100, 140, 180])
+    expect(getLaneY(coords, 'nobody')).toBeUndefined()
   })
 
-  test('an arrow is found along its whole length, and nothing where nothing is', () => {
-    const hit = (x: number, y: number, now = 12_000_000) => hitAt(chronicle, sheet, now, { x, y }, 6)
+  test('hits an arrow along its length, and nothing in empty space', () => {
+    const hit = (x: number, y: number, now = 12_000_000) => findEventAtPoint(diagram, coords, now, { x, y }, 6)
     // From Ana at 3.9 s, on the fourth lane, to S1 at 4.1 s, on the first.
     expect(hit(400, 80)).toBe(lostWrite)
     expect(hit(395, 110)).toBe(lostWrite)
     expect(hit(200, 190)).toBeUndefined()
   })
 
-  test('a mark is found on its lane', () => {
+  test('hits a mark on its lane', () => {
     const call = idOf((event) => event.kind === 'call' && event.node === 'c2')
-    expect(hitAt(chronicle, sheet, 12_000_000, { x: 650, y: 182 }, 6)).toBe(call)
+    expect(findEventAtPoint(diagram, coords, 12_000_000, { x: 650, y: 182 }, 6)).toBe(call)
   })
 })
 
-test('around a moment there are few on each lane', () => {
-  for (const { marks: shown } of marksAround(chronicle, 6_000_000, 5)) expect(shown.length).toBeLessThanOrEqual(10)
+test('getMarksAround limits the number of marks per lane', () => {
+  for (const { marks } of getMarksAround(diagram, 6_000_000, 5)) expect(marks.length).toBeLessThanOrEqual(10)
 })
 
 describe('partitions and cuts', () => {
   test('a partition lasts until it is healed', () => {
-    expect(chronicle.splits).toMatchObject([
+    expect(diagram.partitions).toMatchObject([
       {
         from: 3_050_000,
         to: 8_550_000,
@@ -106,11 +106,11 @@ describe('partitions and cuts', () => {
     ])
   })
 
-  test('a new partition replaces the last one; cuts are healed one by one', () => {
-    const { splits } = told(
-      played(
+  test('a new partition replaces the previous one, and cuts heal individually', () => {
+    const { partitions } = buildFullDiagram(
+      simulateToEnd(
         {
-          ...cluster,
+          ...raftScenario,
           script: [
             { atMs: 100, do: 'partition', sides: [['n1'], ['n2', 'n3']] },
             { atMs: 200, do: 'partition', sides: [['n2'], ['n1', 'n3']] },
@@ -123,13 +123,15 @@ describe('partitions and cuts', () => {
         raft,
       ),
     )
-    expect(splits.map(({ from, to }) => [from / 1000, to / 1000])).toEqual([
+    expect(partitions.map(({ from, to }) => [from / 1000, to / 1000])).toEqual([
       [100, 200],
       [200, 600],
       [300, 500],
       [400, 600],
     ])
-    // S1 and S2 stay apart to the end; S1 and S3 do not.
-    expect(splits.map((split) => togetherAt([split], splits) / 1000)).toEqual([600, 600, 500, 600])
+    // S1 and S2 stay separated until the final heal; S1 and S3 reconnect earlier.
+    expect(partitions.map((partition) => getReconnectTime([partition], partitions) / 1000)).toEqual([
+      600, 600, 500, 600,
+    ])
   })
 })

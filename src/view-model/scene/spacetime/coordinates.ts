@@ -1,80 +1,82 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Point } from '../layout/geometry.ts'
-import { pathOf, type Arrow } from './arrows.ts'
+import { getArrowPath, type MessageArrow } from './message-arrows.ts'
 import type { DiagramModel } from './diagram-model.ts'
 
-/** Where things are drawn: time to the right, a lane per node, in pixels. */
+/** The pixel coordinates of the space-time diagram: time runs to the right, with one lane per node. */
 export interface DiagramCoordinates {
-  /** Pixels for one microsecond; time 0 is at x = 0. */
+  /** Pixels per microsecond. Time 0 is at x = 0. */
   readonly scale: number
-  /** The part of it that is drawn. */
+  /** The horizontal range that is drawn. */
   readonly left: number
   readonly right: number
-  /** From here on, at the latest, it is in view: what began earlier is named here once more. */
-  readonly again: number
+  /** An x position that is certain to be visible. Labels of spans that began earlier are repeated here. */
+  readonly repeatLabelX: number
   readonly lanes: readonly NodeId[]
-  /** From one lane to the next, and the middle of the first. */
-  readonly pitch: number
-  readonly first: number
+  readonly laneSpacing: number
+  readonly firstLaneY: number
 }
 
-/** Undefined for a node that has no lane. */
-export function yOf({ lanes, pitch, first }: DiagramCoordinates, node: NodeId): number | undefined {
-  const place = lanes.indexOf(node)
-  return place < 0 ? undefined : first + place * pitch
+/** Returns the y coordinate of a node's lane, or `undefined` if it has none. */
+export function getLaneY({ lanes, laneSpacing, firstLaneY }: DiagramCoordinates, node: NodeId): number | undefined {
+  const index = lanes.indexOf(node)
+  return index < 0 ? undefined : firstLaneY + index * laneSpacing
 }
 
-/** The corners of a message's way; none where an end has no lane. */
-export function cornersOf(arrow: Arrow, sheet: DiagramCoordinates, now: Micros): readonly Point[] {
-  const from = yOf(sheet, arrow.birth.from)
-  const to = yOf(sheet, arrow.birth.to)
+/** Returns the polyline of a message's arrow in pixels. Empty if the sender or receiver has no lane. */
+export function getArrowPoints(arrow: MessageArrow, coords: DiagramCoordinates, now: Micros): readonly Point[] {
+  const from = getLaneY(coords, arrow.messageId.from)
+  const to = getLaneY(coords, arrow.messageId.to)
   if (from === undefined || to === undefined) return []
-  return pathOf(arrow, now).map(({ at, progress }) => ({
-    x: at * sheet.scale,
+  return getArrowPath(arrow, now).map(({ at, progress }) => ({
+    x: at * coords.scale,
     y: from + (to - from) * progress,
   }))
 }
 
-/** A mark is meant rather than the arrow that ends at it. */
-const MARK_PX = 4
+/** Bias in pixels that makes a mark win over the arrow that ends at it. */
+const MARK_BIAS_PX = 4
 
-/** The event whose mark or arrow is nearest to a point, within `reach` pixels: its trace id. */
-export function hitAt(
-  chronicle: DiagramModel,
-  sheet: DiagramCoordinates,
+/** Returns the trace id of the mark or arrow nearest to `point`, or `undefined` if none is within `tolerancePx`. */
+export function findEventAtPoint(
+  diagram: DiagramModel,
+  coords: DiagramCoordinates,
   now: Micros,
   point: Point,
-  reach: number,
+  tolerancePx: number,
 ): number | undefined {
-  const at = (x: number) => x / sheet.scale
+  const at = (x: number) => x / coords.scale
   let nearest: number | undefined
-  let least = reach
+  let minDistance = tolerancePx
   const consider = (id: number, distance: number) => {
-    if (distance > least) return
-    least = distance
+    if (distance > minDistance) return
+    minDistance = distance
     nearest = id
   }
-  for (const arrow of chronicle.arrows.between(at(point.x - reach), at(point.x + reach))) {
-    consider(arrow.id, distanceTo(cornersOf(arrow, sheet, now), point))
+  for (const arrow of diagram.arrows.between(at(point.x - tolerancePx), at(point.x + tolerancePx))) {
+    consider(arrow.id, distanceToPolyline(getArrowPoints(arrow, coords, now), point))
   }
-  for (const { event, node } of chronicle.marksBetween(at(point.x - reach), at(point.x + reach))) {
-    const y = yOf(sheet, node)
-    // A sending is where its arrow begins.
+  for (const { event, node } of diagram.marksBetween(at(point.x - tolerancePx), at(point.x + tolerancePx))) {
+    const y = getLaneY(coords, node)
+    // A send is already covered by its arrow.
     if (y === undefined || event.kind === 'send') continue
-    consider(event.id, Math.hypot(event.at * sheet.scale - point.x, y - point.y) - MARK_PX)
+    consider(event.id, Math.hypot(event.at * coords.scale - point.x, y - point.y) - MARK_BIAS_PX)
   }
   return nearest
 }
 
-function distanceTo(corners: readonly Point[], point: Point): number {
-  let least = Infinity
-  for (const [i, end] of corners.entries()) {
-    const start = corners[i - 1] ?? end
+function distanceToPolyline(points: readonly Point[], point: Point): number {
+  let minDistance = Infinity
+  for (const [i, end] of points.entries()) {
+    const start = points[i - 1] ?? end
     const [dx, dy] = [end.x - start.x, end.y - start.y]
-    const length = dx * dx + dy * dy
-    const along = length === 0 ? 0 : ((point.x - start.x) * dx + (point.y - start.y) * dy) / length
-    const share = Math.min(1, Math.max(0, along))
-    least = Math.min(least, Math.hypot(start.x + dx * share - point.x, start.y + dy * share - point.y))
+    const lengthSquared = dx * dx + dy * dy
+    const along = lengthSquared === 0 ? 0 : ((point.x - start.x) * dx + (point.y - start.y) * dy) / lengthSquared
+    const fraction = Math.min(1, Math.max(0, along))
+    minDistance = Math.min(
+      minDistance,
+      Math.hypot(start.x + dx * fraction - point.x, start.y + dy * fraction - point.y),
+    )
   }
-  return least
+  return minDistance
 }

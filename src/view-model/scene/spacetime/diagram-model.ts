@@ -4,43 +4,39 @@ import type { Plan } from '../../../core/engine/plan.ts'
 import { getRoleChanges, type RoleChange } from '../../../core/engine/role-history.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
-import { Arrows } from './arrows.ts'
-import { Clocks } from './clocks.ts'
-import { Order } from './happens-before.ts'
-import { isMarked, placeOf } from './places.ts'
-import { lastingIn, splitsIn, type Split } from '../fault-intervals.ts'
+import { ArrowIndex } from './message-arrows.ts'
+import { ClockHistory } from './clock-history.ts'
+import { HappensBefore } from './happens-before.ts'
+import { hasLaneMark, getEventNode } from './event-lanes.ts'
+import { getFaultIntervals, getPartitionIntervals, type PartitionInterval } from '../fault-intervals.ts'
 
-/** What happened at one node at one instant and has a mark on its lane. */
-export interface Mark {
+/** An event that is drawn as a mark on a node's lane. */
+export interface LaneMark {
   readonly event: TraceEvent
   readonly node: NodeId
 }
 
-/** A frame has room for so many. */
-const STEPS_AT_ONCE = 4000
+const MAX_STEPS_PER_FRAME = 4000
 
-/**
- * All of a run, up to the moment that has been shown, as a space-time diagram needs it. It learns as the run is played: each event is
- * looked at once.
- */
+/** The data for a run's space-time diagram. Built incrementally during playback; each event is processed once. */
 export class DiagramModel {
-  readonly order: Order
-  readonly arrows: Arrows
-  readonly clocks: Clocks
+  readonly order: HappensBefore
+  readonly arrows: ArrowIndex
+  readonly clocks: ClockHistory
   private readonly timeline: Timeline
   private steps = 0
   private roles: readonly RoleChange[] = []
-  private readonly marks: Mark[] = []
-  private known: readonly NodeId[]
+  private readonly marks: LaneMark[] = []
+  private laneIds: readonly NodeId[]
 
   constructor(timeline: Timeline) {
     const { plan } = timeline
     this.timeline = timeline
-    this.order = new Order(plan.script)
-    this.arrows = new Arrows(plan)
-    this.clocks = new Clocks(plan)
+    this.order = new HappensBefore(plan.script)
+    this.arrows = new ArrowIndex(plan)
+    this.clocks = new ClockHistory(plan)
     const idsOf = (client: boolean) => plan.nodes.filter((node) => node.client === client).map(({ id }) => id)
-    this.known = [...idsOf(false), ...idsOf(true)]
+    this.laneIds = [...idsOf(false), ...idsOf(true)]
   }
 
   get plan(): Plan {
@@ -51,93 +47,91 @@ export class DiagramModel {
     return this.timeline.trace
   }
 
-  /** Steps that it knows. */
   get step(): number {
     return this.steps
   }
 
-  /** Who could not reach whom, and when; the same object as long as no fault has begun or ended. */
-  get splits(): readonly Split[] {
-    return splitsIn(lastingIn(this.timeline, this.order.size))
+  /** The intervals of partitions and cut links. The same array until a fault starts or ends. */
+  get partitions(): readonly PartitionInterval[] {
+    return getPartitionIntervals(getFaultIntervals(this.timeline, this.order.size))
   }
 
-  /** Who was what, oldest first; the same object as long as nobody has become anything else. */
-  get changes(): readonly RoleChange[] {
+  /** All role changes, oldest first. The same array until there is a new one. */
+  get roleChanges(): readonly RoleChange[] {
     return this.roles
   }
 
-  /** Servers, then clients, each in scenario order; then who was added. */
+  /** Lane order: servers, then clients, each in scenario order, then nodes added at run time. */
   get lanes(): readonly NodeId[] {
-    return this.known
+    return this.laneIds
   }
 
-  /** Those in a stretch of time, or all. */
-  marksBetween(from: number, to: number): readonly Mark[] {
-    return this.marks.slice(this.firstMark(from), this.firstMark(to + 1))
+  marksBetween(from: number, to: number): readonly LaneMark[] {
+    return this.marks.slice(this.firstMarkIndex(from), this.firstMarkIndex(to + 1))
   }
 
-  /** Plays on as far as `moment`, but not more than a frame has room for. False: there is more to learn. */
+  /** Processes events up to `moment`, at most `MAX_STEPS_PER_FRAME` steps. Returns true if it has caught up. */
   advance(moment: Moment): boolean {
     const { timeline } = this
-    const known = timeline.momentOfStep(Math.min(moment.step, this.steps + STEPS_AT_ONCE))
-    this.steps = known.step
-    const roles = getRoleChanges(timeline, known)
+    const target = timeline.momentOfStep(Math.min(moment.step, this.steps + MAX_STEPS_PER_FRAME))
+    this.steps = target.step
+    const roles = getRoleChanges(timeline, target)
     if (roles.length > this.roles.length) this.roles = roles
-    const count = timeline.traceCount(known)
+    const count = timeline.traceCount(target)
     for (let id = this.order.size; id < count; id++) {
       const event = timeline.trace[id]
-      if (event) this.learn(event)
+      if (event) this.addEvent(event)
     }
     return this.steps >= moment.step
   }
 
-  private learn(event: TraceEvent): void {
+  private addEvent(event: TraceEvent): void {
     this.order.add(event)
     this.arrows.add(event)
     this.clocks.add(event)
-    const node = placeOf(event, this.plan.script)
+    const node = getEventNode(event, this.plan.script)
     if (node === undefined) return
-    if (isMarked(event)) this.marks.push({ event, node })
-    if (!this.known.includes(node)) this.known = [...this.known, node]
+    if (hasLaneMark(event)) this.marks.push({ event, node })
+    if (!this.laneIds.includes(node)) this.laneIds = [...this.laneIds, node]
   }
 
-  private firstMark(at: number): number {
+  private firstMarkIndex(at: number): number {
     return partitionPoint(this.marks, ({ event }) => event.at < at)
   }
 }
 
-const chronicles = new WeakMap<Timeline, DiagramModel>()
+const diagrams = new WeakMap<Timeline, DiagramModel>()
 
-/** What is known of a run up to a moment, or as much of it as a frame has room for; what was taken back is told anew. */
-export function chronicleOf(timeline: Timeline, moment: Moment): DiagramModel {
-  const known = chronicles.get(timeline)
-  const chronicle = known && known.step <= moment.step ? known : new DiagramModel(timeline)
-  chronicles.set(timeline, chronicle)
-  chronicle.advance(moment)
-  return chronicle
+/** Returns the cached diagram of a run, advanced toward `moment`. Starts over if `moment` has moved backward. */
+export function getDiagramModel(timeline: Timeline, moment: Moment): DiagramModel {
+  const cached = diagrams.get(timeline)
+  const diagram = cached && cached.step <= moment.step ? cached : new DiagramModel(timeline)
+  diagrams.set(timeline, diagram)
+  diagram.advance(moment)
+  return diagram
 }
 
-/** On one lane, oldest first. */
-export const marksOf = (chronicle: DiagramModel, node: string): readonly Mark[] =>
-  chronicle.marksBetween(0, Infinity).filter((mark) => mark.node === node)
+/** Returns the marks on a node's lane, oldest first. */
+export const getLaneMarks = (diagram: DiagramModel, node: string): readonly LaneMark[] =>
+  diagram.marksBetween(0, Infinity).filter((mark) => mark.node === node)
 
-/** In time; undefined without any. */
-export const nearestMark = (marks: readonly Mark[], at: Micros): Mark | undefined =>
-  marks.reduce<Mark | undefined>(
+/** Returns the mark closest in time to `at`, or `undefined` if there are none. */
+export const findNearestMark = (marks: readonly LaneMark[], at: Micros): LaneMark | undefined =>
+  marks.reduce<LaneMark | undefined>(
     (best, mark) => (best && Math.abs(best.event.at - at) <= Math.abs(mark.event.at - at) ? best : mark),
     undefined,
   )
 
-/** On each lane, so many on either side of a moment: a list that stays short however long the run is. */
-export function marksAround(
-  chronicle: DiagramModel,
+/** Returns up to `limit` marks before and after `at` for each lane, so that the list stays short in long runs. */
+export function getMarksAround(
+  diagram: DiagramModel,
   at: Micros,
-  most: number,
-): readonly { readonly node: string; readonly marks: readonly Mark[] }[] {
-  return chronicle.lanes.map((node) => {
-    const marks = marksOf(chronicle, node)
+  limit: number,
+): readonly { readonly node: string; readonly marks: readonly LaneMark[] }[] {
+  return diagram.lanes.map((node) => {
+    const marks = getLaneMarks(diagram, node)
     const after = marks.findIndex(({ event }) => event.at > at)
     const middle = after < 0 ? marks.length : after
-    return { node, marks: marks.slice(Math.max(0, middle - most), middle + most) }
+    return { node, marks: marks.slice(Math.max(0, middle - limit), middle + limit) }
   })
 }

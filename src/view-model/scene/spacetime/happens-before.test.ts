@@ -6,28 +6,28 @@ import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
 import { Run } from '../../../runtime/run.ts'
 import { scenario as e3 } from '../../../content/scenarios/e3-write-concern.ts'
 import { scenario as f1 } from '../../../content/scenarios/f1-raft-leader-election.ts'
-import { futureOf, Order, pastOf } from './happens-before.ts'
-import { placeOf } from './places.ts'
+import { getCausalFuture, HappensBefore, getCausalPast } from './happens-before.ts'
+import { getEventNode } from './event-lanes.ts'
 
-function orderOf(run: Run, count: number): { order: Order; trace: readonly TraceEvent[] } {
+function orderOf(run: Run, count: number): { order: HappensBefore; trace: readonly TraceEvent[] } {
   const trace = run.timeline.trace.slice(0, count)
-  const order = new Order(run.plan.script)
+  const order = new HappensBefore(run.plan.script)
   for (const event of trace) order.add(event)
   return { order, trace }
 }
 
-/** Every pair, by its definition: same node, cause and effect, sending and end; and whatever follows from two of these. */
+/** Computes each event's past by brute force: the transitive closure of same-node, cause and send-to-loss edges. */
 function closure({ plan }: Run, trace: readonly TraceEvent[]): readonly ReadonlySet<number>[] {
   const pasts: Set<number>[] = []
   for (const event of trace) {
-    const place = placeOf(event, plan.script)
+    const node = getEventNode(event, plan.script)
     const direct = trace
       .slice(0, event.id)
       .filter(
         (before) =>
           before.id === event.cause ||
           (event.kind === 'gone' && before.id === event.send) ||
-          (place !== undefined && placeOf(before, plan.script) === place),
+          (node !== undefined && getEventNode(before, plan.script) === node),
       )
     pasts.push(new Set(direct.flatMap(({ id }) => [id, ...(pasts[id] ?? [])])))
   }
@@ -46,13 +46,13 @@ describe.each(runs)('%s: happens-before', (_, run) => {
   const pasts = closure(run, trace)
   const ids = fc.integer({ min: 0, max: count - 1 })
 
-  test('a past and a future are those of the transitive closure', () => {
+  test('causal past and future match the transitive closure', () => {
     fc.assert(
       fc.property(ids, (id) => {
-        expect([...pastOf(order, id)].toSorted((a, b) => a - b)).toEqual(
+        expect([...getCausalPast(order, id)].toSorted((a, b) => a - b)).toEqual(
           [...(pasts[id] ?? [])].toSorted((a, b) => a - b),
         )
-        expect([...futureOf(order, id)]).toEqual(trace.flatMap((e) => (pasts[e.id]?.has(id) ? [e.id] : [])))
+        expect([...getCausalFuture(order, id)]).toEqual(trace.flatMap((e) => (pasts[e.id]?.has(id) ? [e.id] : [])))
       }),
       { numRuns: 60 },
     )

@@ -1,73 +1,74 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
-import { placeOf } from './places.ts'
+import { getEventNode } from './event-lanes.ts'
 
 /**
- * Happens-before (Lamport, CACM 21(7), 1978): the events of one node follow each other, and what an event causes, such as the arrival
- * of what it sent, follows it. Every event has at most two direct predecessors, and their ids are smaller than its own; so one
- * pass over the trace finds a past or a future, and no vector clock is needed.
+ * The happens-before relation (Lamport, CACM 21(7), 1978). An event follows the previous event on its node, and its
+ * cause, such as the send of a delivered message.
+ *
+ * Each event has at most two direct predecessors, both with smaller ids, so one pass over the trace finds its past or
+ * future without vector clocks.
  */
-export class Order {
+export class HappensBefore {
   private readonly script: readonly Intervention[]
   private readonly causes: number[] = []
-  private readonly others: number[] = []
-  private readonly last = new Map<NodeId, number>()
+  /** By event id: the previous event on the same node, or the send of an undelivered message; -1 if none. */
+  private readonly otherPredecessors: number[] = []
+  private readonly lastByNode = new Map<NodeId, number>()
 
-  /** `script`: that of the trace, whose lines say where they act. */
+  /** `script` must be the script of the trace. It determines the node at which each intervention happens. */
   constructor(script: readonly Intervention[]) {
     this.script = script
   }
 
-  /** How many events it knows: the first ones of the trace. */
   get size(): number {
     return this.causes.length
   }
 
-  /** The next event of the trace. */
   add(event: TraceEvent): void {
-    const place = placeOf(event, this.script)
+    const node = getEventNode(event, this.script)
     this.causes.push(event.cause)
-    if (event.kind === 'gone') this.others.push(event.send)
-    else this.others.push((place === undefined ? undefined : this.last.get(place)) ?? -1)
-    if (place !== undefined) this.last.set(place, event.id)
+    if (event.kind === 'gone') this.otherPredecessors.push(event.send)
+    else this.otherPredecessors.push((node === undefined ? undefined : this.lastByNode.get(node)) ?? -1)
+    if (node !== undefined) this.lastByNode.set(node, event.id)
   }
 
-  /** The direct predecessors of an event; -1 stands for none. */
-  before(id: number): readonly [cause: number, other: number] {
-    return [this.causes[id] ?? -1, this.others[id] ?? -1]
+  /** Returns the direct predecessors of an event, with -1 for a missing one. */
+  predecessorsOf(id: number): readonly [cause: number, other: number] {
+    return [this.causes[id] ?? -1, this.otherPredecessors[id] ?? -1]
   }
 }
 
-/** All that had to happen for this event to be as it is; itself is not in it. */
-export function pastOf(order: Order, id: number): ReadonlySet<number> {
+/** Returns the ids of all events that happened before event `id`, excluding `id` itself. */
+export function getCausalPast(order: HappensBefore, id: number): ReadonlySet<number> {
   const past = new Set<number>()
-  const reached = new Set([id])
-  for (let at = id; at >= 0 && reached.size > 0; at--) {
-    if (!reached.delete(at)) continue
-    for (const before of order.before(at)) {
-      if (before < 0 || past.has(before)) continue
-      past.add(before)
-      reached.add(before)
+  const pending = new Set([id])
+  for (let at = id; at >= 0 && pending.size > 0; at--) {
+    if (!pending.delete(at)) continue
+    for (const predecessor of order.predecessorsOf(at)) {
+      if (predecessor < 0 || past.has(predecessor)) continue
+      past.add(predecessor)
+      pending.add(predecessor)
     }
   }
   return past
 }
 
 /**
- * All that this event may have had a part in, as far as the order goes; itself is not in it. `known`: what of it lies before `from`,
- * for a run that has gone on since.
+ * Returns the ids of all events that event `id` happened before. To extend an earlier result, pass it as `known` and
+ * the first new id as `from`; only the additions are returned.
  */
-export function futureOf(
-  order: Order,
+export function getCausalFuture(
+  order: HappensBefore,
   id: number,
   from: number = id + 1,
   known: ReadonlySet<number> = new Set(),
 ): ReadonlySet<number> {
   const future = new Set<number>()
-  const follows = (before: number) => before === id || future.has(before) || known.has(before)
+  const follows = (predecessor: number) => predecessor === id || future.has(predecessor) || known.has(predecessor)
   for (let at = from; at < order.size; at++) {
-    const [cause, other] = order.before(at)
+    const [cause, other] = order.predecessorsOf(at)
     if (follows(cause) || follows(other)) future.add(at)
   }
   return future

@@ -1,75 +1,84 @@
 import { Graph, layout } from '@dagrejs/dagre'
 import type { EdgeLabel, GraphLabel, NodeLabel } from '@dagrejs/dagre'
-import { arrowsOf, linesOf, wordOf, wrap, type Arrow } from './arrows.ts'
-import type { ChartState, Drawable } from './chart.ts'
-import { moved, type Box, type Point } from './geometry.ts'
-import { strings } from './texts.ts'
+import {
+  buildTransitionArrows,
+  getArrowLabelLines,
+  getTransitionLabel,
+  wrapWords,
+  type TransitionArrow,
+} from './transition-arrows.ts'
+import type { StatechartState, DrawableChart } from './statechart-model.ts'
+import { translatePoint, type ChartBox, type ChartPoint } from './geometry.ts'
+import { strings } from './strings.ts'
 
-/** In pixels, for names of 14 and words of 12. */
-export const sizes = {
-  line: 15,
-  /** One letter of an arrow's words, and one of a name. */
-  letter: 5.9,
-  nameLetter: 7.4,
-  leastWidth: 88,
+/** Statechart dimensions in pixels, for 14 px state names and 12 px labels. */
+export const statechartSizes = {
+  lineHeight: 15,
+  /** Average character width in an arrow's label, and in a state's name. */
+  charWidth: 5.9,
+  nameCharWidth: 7.4,
+  minWidth: 88,
   padding: 14,
-  /** A state's name, and under it room for the word `now`. */
-  name: 48,
-  /** Above what a state encloses. */
-  title: 30,
-  mark: 24,
+  /** Height of a state: its name, with space below it for the word `now`. */
+  stateHeight: 48,
+  titleHeight: 30,
+  anyStateHeight: 24,
   dot: 10,
 } as const
 
-export interface DrawnState extends Box {
-  readonly state: ChartState
-  /** On which it is left and entered again. */
-  readonly again: readonly Arrow[]
+export interface PlacedState extends ChartBox {
+  readonly state: StatechartState
+  readonly selfArrows: readonly TransitionArrow[]
 }
 
-export interface DrawnArrow {
-  readonly arrow: Arrow
-  readonly points: readonly Point[]
-  /** Has room for the words of each of its transitions. */
-  readonly label: Box
+export interface PlacedArrow {
+  readonly arrow: TransitionArrow
+  readonly points: readonly ChartPoint[]
+  /** Large enough for the label of any one of the arrow's transitions. */
+  readonly label: ChartBox
 }
 
-interface Mark extends Box {
+interface PseudoState extends ChartBox {
   readonly id: string
 }
 
-/** A chart with a place for everything, in pixels from its top left corner. */
-export interface Drawing {
+/** The positions of all elements of a statechart, in pixels from its top left corner. */
+export interface StatechartLayout {
   readonly width: number
   readonly height: number
-  /** Letters in a line of an arrow's words. */
-  readonly longest: number
-  /** What encloses a state stands before it. */
-  readonly states: readonly DrawnState[]
-  readonly arrows: readonly DrawnArrow[]
-  /** Where the machine, or a state with states inside, begins: a dot and its line. */
-  readonly dots: readonly (Mark & { readonly points: readonly Point[] })[]
-  /** Stand for any state of the machine, or of one that encloses others. */
-  readonly anywhere: readonly Mark[]
+  /** Maximum characters per line of an arrow's label. */
+  readonly maxChars: number
+  /** Parents come before their children. */
+  readonly states: readonly PlacedState[]
+  readonly arrows: readonly PlacedArrow[]
+  /** The initial-state dot and its arrow, for the root and each compound state. */
+  readonly initialDots: readonly (PseudoState & { readonly points: readonly ChartPoint[] })[]
+  /** The "any state" boxes, for the root or a compound state. */
+  readonly anyStates: readonly PseudoState[]
 }
 
-/** A phone's width. */
-const COMFORTABLE = 386
+/** The preferred maximum width in pixels, which fits a phone. */
+const TARGET_WIDTH = 386
 const lineLengths = [24, 20, 16, 12]
 
-/** With words in lines as long as leave the whole as narrow as a phone, where that can be had. */
-export function drawingOf(chart: Drawable): Drawing {
-  const arrows = arrowsOf(chart)
-  const drawings = lineLengths.map((longest) => drawInside(chart, arrows, null, longest))
-  const narrowest = drawings.reduce((best, one) => (one.width <= best.width ? one : best))
-  return drawings.find(({ width }) => width <= COMFORTABLE) ?? narrowest
+/** Lays out a statechart with the longest label lines that still fit a phone, or else as narrow as possible. */
+export function layOutStatechart(chart: DrawableChart): StatechartLayout {
+  const arrows = buildTransitionArrows(chart)
+  const layouts = lineLengths.map((maxChars) => layOutScope(chart, arrows, null, maxChars))
+  const narrowest = layouts.reduce((best, candidate) => (candidate.width <= best.width ? candidate : best))
+  return layouts.find(({ width }) => width <= TARGET_WIDTH) ?? narrowest
 }
 
 /**
- * From the inside out: what a state encloses is drawn first, then the state is a box like others. In layers from top to bottom
- * (Gansner et al., "A Technique for Drawing Directed Graphs", 1993), as dagre does it.
+ * Lays out the children of `scope` recursively, so that a compound state becomes a box like any other. Uses dagre's
+ * layered layout (Gansner et al., "A Technique for Drawing Directed Graphs", 1993).
  */
-function drawInside(chart: Drawable, arrows: readonly Arrow[], scope: string | null, longest: number): Drawing {
+function layOutScope(
+  chart: DrawableChart,
+  arrows: readonly TransitionArrow[],
+  scope: string | null,
+  maxChars: number,
+): StatechartLayout {
   const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>({ multigraph: true })
   graph.setGraph({ nodesep: 8, edgesep: 4, ranksep: 16, marginx: 2, marginy: 6 })
   const any = `any state of ${scope ?? 'the machine'}`
@@ -77,94 +86,110 @@ function drawInside(chart: Drawable, arrows: readonly Arrow[], scope: string | n
   const children = chart.states
     .filter(({ parent }) => parent === scope)
     .map((state) => {
-      const again = arrows.filter(({ from, to }) => from === state.id && to === state.id)
-      const inside = state.inside.length > 0 ? drawInside(chart, arrows, state.id, longest) : undefined
-      graph.setNode(state.id, sizeOf(state, again, inside))
-      return { state, again, inside }
+      const selfArrows = arrows.filter(({ from, to }) => from === state.id && to === state.id)
+      const inner = state.children.length > 0 ? layOutScope(chart, arrows, state.id, maxChars) : undefined
+      graph.setNode(state.id, getStateSize(state, selfArrows, inner))
+      return { state, selfArrows, inner }
     })
   const own = arrows.filter((arrow) => arrow.scope === scope && arrow.from !== arrow.to)
   if (own.some(({ from }) => from === null)) {
     graph.setNode(any, {
-      width: strings.anywhere().length * sizes.letter + 2 * sizes.padding,
-      height: sizes.mark,
+      width: strings.anyState().length * statechartSizes.charWidth + 2 * statechartSizes.padding,
+      height: statechartSizes.anyStateHeight,
     })
   }
-  for (const arrow of own) graph.setEdge(arrow.from ?? any, arrow.to, roomFor(arrow, longest), arrow.id)
-  const begin = chart.initials.find(({ parent }) => parent === scope)
-  if (begin) {
-    graph.setNode(dot, { width: sizes.dot, height: sizes.dot })
-    graph.setEdge(dot, begin.target, { width: 0, height: 0 })
+  for (const arrow of own) graph.setEdge(arrow.from ?? any, arrow.to, getLabelSize(arrow, maxChars), arrow.id)
+  const initial = chart.initials.find(({ parent }) => parent === scope)
+  if (initial) {
+    graph.setNode(dot, { width: statechartSizes.dot, height: statechartSizes.dot })
+    graph.setEdge(dot, initial.target, { width: 0, height: 0 })
   }
   layout(graph)
 
-  const boxOf = (id: string): Box => {
+  const boxOf = (id: string): ChartBox => {
     const { x = 0, y = 0, width, height } = graph.node(id)
     return { x, y, width, height }
   }
   const { width = 0, height = 0 } = graph.graph()
-  const here: Drawing = {
+  const scopeLayout: StatechartLayout = {
     width,
     height,
-    longest,
-    states: children.map(({ state, again }) => ({ state, again, ...boxOf(state.id) })),
+    maxChars,
+    states: children.map(({ state, selfArrows }) => ({ state, selfArrows, ...boxOf(state.id) })),
     arrows: own.map((arrow) => {
       const edge = graph.edge(arrow.from ?? any, arrow.to, arrow.id)
-      const { x = 0, y = 0, width: wide = 0, height: high = 0, points = [] } = edge
-      return { arrow, points, label: { x, y, width: wide, height: high } }
+      const { x = 0, y = 0, width: labelWidth = 0, height: labelHeight = 0, points = [] } = edge
+      return { arrow, points, label: { x, y, width: labelWidth, height: labelHeight } }
     }),
-    dots: begin ? [{ id: dot, ...boxOf(dot), points: graph.edge(dot, begin.target).points ?? [] }] : [],
-    anywhere: graph.hasNode(any) ? [{ id: any, ...boxOf(any) }] : [],
+    initialDots: initial ? [{ id: dot, ...boxOf(dot), points: graph.edge(dot, initial.target).points ?? [] }] : [],
+    anyStates: graph.hasNode(any) ? [{ id: any, ...boxOf(any) }] : [],
   }
-  return children.reduce((drawing, { state, inside, again }) => {
-    if (!inside) return drawing
+  return children.reduce((result, { state, inner, selfArrows }) => {
+    if (!inner) return result
     const box = boxOf(state.id)
     const corner = {
-      x: box.x - inside.width / 2,
-      y: box.y - box.height / 2 + sizes.title + again.length * sizes.line,
+      x: box.x - inner.width / 2,
+      y: box.y - box.height / 2 + statechartSizes.titleHeight + selfArrows.length * statechartSizes.lineHeight,
     }
-    return merged(drawing, inside, corner)
-  }, here)
+    return mergeLayouts(result, inner, corner)
+  }, scopeLayout)
 }
 
-function sizeOf(state: ChartState, again: readonly Arrow[], inside: Drawing | undefined): NodeLabel {
-  const words = again.flatMap(({ transitions }) => transitions.map((one) => `↻ ${wordOf(one)}`))
+function getStateSize(
+  state: StatechartState,
+  selfArrows: readonly TransitionArrow[],
+  inner: StatechartLayout | undefined,
+): NodeLabel {
+  const labels = selfArrows.flatMap(({ transitions }) =>
+    transitions.map((transition) => `↻ ${getTransitionLabel(transition)}`),
+  )
   const width =
-    Math.max(state.name.length * sizes.nameLetter, ...words.map((word) => word.length * sizes.letter)) +
-    2 * sizes.padding
-  const more = again.length * sizes.line
-  if (inside) return { width: Math.max(width, inside.width), height: inside.height + sizes.title + more }
-  return { width: Math.max(sizes.leastWidth, width), height: sizes.name + more }
+    Math.max(
+      state.name.length * statechartSizes.nameCharWidth,
+      ...labels.map((label) => label.length * statechartSizes.charWidth),
+    ) +
+    2 * statechartSizes.padding
+  const selfArrowsHeight = selfArrows.length * statechartSizes.lineHeight
+  if (inner)
+    return {
+      width: Math.max(width, inner.width),
+      height: inner.height + statechartSizes.titleHeight + selfArrowsHeight,
+    }
+  return { width: Math.max(statechartSizes.minWidth, width), height: statechartSizes.stateHeight + selfArrowsHeight }
 }
 
-/** Whatever is ever written on it fits. */
-function roomFor(arrow: Arrow, longest: number): EdgeLabel {
-  const texts = [linesOf(arrow, longest), ...arrow.transitions.map((transition) => wrap(wordOf(transition), longest))]
+/** Returns a label size that fits every text the arrow can show. */
+function getLabelSize(arrow: TransitionArrow, maxChars: number): EdgeLabel {
+  const texts = [
+    getArrowLabelLines(arrow, maxChars),
+    ...arrow.transitions.map((transition) => wrapWords(getTransitionLabel(transition), maxChars)),
+  ]
   return {
-    width: Math.max(...texts.flat().map((line) => line.length)) * sizes.letter + 8,
-    height: Math.max(...texts.map((lines) => lines.length)) * sizes.line + 2,
+    width: Math.max(...texts.flat().map((line) => line.length)) * statechartSizes.charWidth + 8,
+    height: Math.max(...texts.map((lines) => lines.length)) * statechartSizes.lineHeight + 2,
     labelpos: 'c',
   }
 }
 
-function merged(outer: Drawing, inner: Drawing, corner: Point): Drawing {
+function mergeLayouts(outer: StatechartLayout, inner: StatechartLayout, corner: ChartPoint): StatechartLayout {
   return {
     ...outer,
-    states: [...outer.states, ...inner.states.map((state) => moved(state, corner))],
+    states: [...outer.states, ...inner.states.map((state) => translatePoint(state, corner))],
     arrows: [
       ...outer.arrows,
       ...inner.arrows.map(({ arrow, points, label }) => ({
         arrow,
-        points: points.map((point) => moved(point, corner)),
-        label: moved(label, corner),
+        points: points.map((point) => translatePoint(point, corner)),
+        label: translatePoint(label, corner),
       })),
     ],
-    dots: [
-      ...outer.dots,
-      ...inner.dots.map((dot) => ({
-        ...moved(dot, corner),
-        points: dot.points.map((point) => moved(point, corner)),
+    initialDots: [
+      ...outer.initialDots,
+      ...inner.initialDots.map((dot) => ({
+        ...translatePoint(dot, corner),
+        points: dot.points.map((point) => translatePoint(point, corner)),
       })),
     ],
-    anywhere: [...outer.anywhere, ...inner.anywhere.map((mark) => moved(mark, corner))],
+    anyStates: [...outer.anyStates, ...inner.anyStates.map((box) => translatePoint(box, corner))],
   }
 }

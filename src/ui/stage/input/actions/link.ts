@@ -1,15 +1,15 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
 import type { World } from '../../../../core/engine/world.ts'
 import type { Plan } from '../../../../core/engine/plan.ts'
-import { nameOf } from '../../../../view-model/scene/display-names.ts'
-import { areParted } from '../../../../view-model/scene/links.ts'
+import { getNodeName } from '../../../../view-model/scene/display-names.ts'
+import { arePartitioned } from '../../../../view-model/scene/link-model.ts'
 import { isTroubled } from '../intervention-builders.ts'
 import type { Action, FieldSpec } from './action.ts'
 import { strings } from './strings.ts'
 
 export function linkActions(from: NodeId, to: NodeId, world: World, plan: Plan): readonly Action[] {
-  const a = nameOf(plan, from)
-  const b = nameOf(plan, to)
+  const a = getNodeName(plan, from)
+  const b = getNodeName(plan, to)
   const ways: FieldSpec = {
     name: 'oneWay',
     label: strings.onlyFrom({ from: a, to: b }),
@@ -26,7 +26,7 @@ export function linkActions(from: NodeId, to: NodeId, world: World, plan: Plan):
   }
   return [
     // Where the network is parted, the link alone brings nothing.
-    ...(isTroubled(from, to, world) && !areParted(from, to, world) ? [heal] : []),
+    ...(isTroubled(from, to, world) && !arePartitioned(from, to, world) ? [heal] : []),
     ...(isCut(from, to) && isCut(to, from)
       ? []
       : [{ id: 'cut', label: strings.cutBothWays(), line: { do: 'cut', from, to } } as const]),

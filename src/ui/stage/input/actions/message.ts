@@ -1,5 +1,5 @@
 import type { InFlightMessage, World } from '../../../../core/engine/world.ts'
-import { isCut } from '../../../../view-model/scene/links.ts'
+import { isLinkBlocked } from '../../../../view-model/scene/link-model.ts'
 import { refOf } from '../intervention-builders.ts'
 import type { Action, FieldSpec } from './action.ts'
 import { strings } from './strings.ts'
@@ -13,7 +13,7 @@ export function messageActions(flight: InFlightMessage, world: World): readonly 
     line: { do: 'drop', ...ref },
   }
   // It ends at the cut: nothing else can be done to it.
-  if (isCut(flight.messageId.from, flight.messageId.to, world)) return [drop]
+  if (isLinkBlocked(flight.messageId.from, flight.messageId.to, world)) return [drop]
   const release: Action = { id: 'release', label: strings.deliver(), line: { do: 'release', ...ref } }
   const hold: Action = {
     id: 'hold',

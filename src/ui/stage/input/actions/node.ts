@@ -4,8 +4,8 @@ import type { Plan } from '../../../../core/engine/plan.ts'
 import type { NodeView, World } from '../../../../core/engine/world.ts'
 import { separating } from '../intervention-builders.ts'
 import type { Action } from './action.ts'
-import { timerText } from '../../../../view-model/scene/display-names.ts'
-import { switches } from '../../../../view-model/scene/fault-strings.ts'
+import { camelCaseToWords } from '../../../../view-model/scene/display-names.ts'
+import { toggleFaultStrings } from '../../../../view-model/scene/fault-strings.ts'
 import { clientRequests, operatorActs, requestsTo } from './request.ts'
 import { strings } from './strings.ts'
 
@@ -84,7 +84,7 @@ const timerActions = (node: NodeId, { state: now, timers }: NodeView): readonly 
     ? []
     : timers.map(({ name }) => ({
         id: `timeout-${name}`,
-        label: strings.timeout({ timer: timerText(name) }),
+        label: strings.timeout({ timer: camelCaseToWords(name) }),
         line: { do: 'timeout', node, timer: name },
       }))
 
@@ -167,7 +167,7 @@ const clockActions = (node: NodeId, { slowUs, clock }: NodeView): readonly Actio
 
 const switchActions = (node: NodeId, view: NodeView): readonly Action[] =>
   toggleFaultKinds.map((kind) => {
-    const words = switches[kind]
+    const words = toggleFaultStrings[kind]
     const isOn = view[kind]
     return {
       id: kind,

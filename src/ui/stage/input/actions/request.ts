@@ -3,15 +3,19 @@ import type { Plan } from '../../../../core/engine/plan.ts'
 import type { NodeView, World } from '../../../../core/engine/world.ts'
 import type { UntimedIntervention } from '../../../../runtime/player/player.ts'
 import { translate } from '../../../../lib/i18n.ts'
-import { nameOf } from '../../../../view-model/scene/display-names.ts'
-import { canAsk, nameable, namedText } from '../../../../view-model/scene/naming.ts'
-import { isPlain, newValue } from '../../../../view-model/scene/requests.ts'
+import { getNodeName } from '../../../../view-model/scene/display-names.ts'
+import {
+  canDirectClientTo,
+  getServerArgumentOptions,
+  formatServerArgument,
+} from '../../../../view-model/scene/request-targets.ts'
+import { canSubmitFromForm, nextUnusedValue } from '../../../../view-model/scene/format-requests.ts'
 import type { Action, FieldSpec } from './action.ts'
 import { strings } from './strings.ts'
 
 /** What clients can ask of this server. */
 export function requestsTo(server: NodeId, world: World, plan: Plan): readonly Action[] {
-  const clients = idsOf(world, (view) => view.client && canAsk(view.state.id, server, plan, world.config))
+  const clients = idsOf(world, (view) => view.client && canDirectClientTo(view.state.id, server, plan, world.config))
   const [first] = clients
   if (first === undefined) return []
   const who = clients.length > 1 ? [choiceOf('client', strings.client(), clients, plan)] : []
@@ -23,7 +27,7 @@ export function requestsTo(server: NodeId, world: World, plan: Plan): readonly A
 
 /** What this client can ask, and of whom, where that makes a difference. */
 export function clientRequests(client: NodeId, world: World, plan: Plan): readonly Action[] {
-  const servers = idsOf(world, (view) => !view.client && canAsk(client, view.state.id, plan, world.config))
+  const servers = idsOf(world, (view) => !view.client && canDirectClientTo(client, view.state.id, plan, world.config))
   const only = servers.length === 1 ? servers[0] : undefined
   return operationsBy('client', plan).map((operation) => {
     const line: UntimedIntervention = {
@@ -53,7 +57,7 @@ const idsOf = (world: World, chosen: (view: NodeView) => boolean): readonly Node
   world.nodes.filter(chosen).map((view) => view.state.id)
 
 const operationsBy = (by: OperationSpec['by'], plan: Plan): readonly OperationSpec[] =>
-  plan.protocol.operations.filter((operation) => operation.by === by && isPlain(operation))
+  plan.protocol.operations.filter((operation) => operation.by === by && canSubmitFromForm(operation))
 
 const actOf = ({ op, label }: OperationSpec, line: UntimedIntervention, form: readonly FieldSpec[]): Action => {
   const id = `op-${op}`
@@ -63,7 +67,7 @@ const actOf = ({ op, label }: OperationSpec, line: UntimedIntervention, form: re
 
 /** With `none`, the first choice is to leave it open. */
 function choiceOf(name: string, label: string, ids: readonly NodeId[], plan: Plan, none?: string): FieldSpec {
-  const choices = ids.map((id) => ({ value: id, label: nameOf(plan, id) }))
+  const choices = ids.map((id) => ({ value: id, label: getNodeName(plan, id) }))
   if (none !== undefined) choices.unshift({ value: '', label: none })
   return { name, label, kind: 'choice', value: choices[0]?.value ?? '', choices }
 }
@@ -92,7 +96,7 @@ function fieldsOf(operation: OperationSpec, world: World, plan: Plan, asked?: No
   const key = known(keysIn(asks)).at(-1) ?? known(keysIn(plan.workload))[0] ?? 'x'
   const keyField: FieldSpec =
     named?.name === 'key' ? named : { name: 'key', label: strings.key(), kind: 'text', value: key }
-  const value = newValue(operation, asks)
+  const value = nextUnusedValue(operation, asks)
   const valueField = (name: string, label: string, number: number): FieldSpec => ({
     name,
     label,
@@ -112,7 +116,10 @@ function fieldsOf(operation: OperationSpec, world: World, plan: Plan, asked?: No
 function namesField(names: ServerArgument, world: World, plan: Plan, asked?: NodeId): FieldSpec {
   const servers = idsOf(world, (view) => !view.client)
   const label = translate(names.label)
-  const choices = nameable(names, servers, asked).map((value) => ({ value, label: namedText(value, plan) }))
+  const choices = getServerArgumentOptions(names, servers, asked).map((value) => ({
+    value,
+    label: formatServerArgument(value, plan),
+  }))
   const view = world.nodes.find((each) => each.state.id === asked)
   const now = view && names.candidates?.(view.state)
   const known = choices.filter(({ value }) => now?.includes(value) ?? true)

@@ -2,7 +2,7 @@ import { getUserEdits, getEditInterventions } from '../../../../core/engine/user
 import type { Micros } from '../../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import { describeIntervention } from '../../../scene/intervention-labels.ts'
-import { timeText } from '../../../scene/display-names.ts'
+import { formatTime } from '../../../scene/display-names.ts'
 import type { Run } from '../../../../runtime/run.ts'
 import { verdictsAt } from '../../../../runtime/verdicts.ts'
 import { findEditEffect } from '../find-difference.ts'
@@ -114,7 +114,7 @@ function findVerdictMismatches(
 export const describeAppliedEdits = ({ run: { plan }, edits }: EditedRun): string =>
   edits
     .map(({ intervention, isRemoved }) => {
-      const text = `${timeText(intervention.atMs * 1000, plan)} ${describeIntervention(intervention, plan)}`
+      const text = `${formatTime(intervention.atMs * 1000, plan)} ${describeIntervention(intervention, plan)}`
       return isRemoved ? `without: ${text}` : text
     })
     .join(' | ')

@@ -1,6 +1,6 @@
 import type { Plan } from '../../../../core/engine/plan.ts'
-import { nameOf, timeText } from '../../../scene/display-names.ts'
-import { durationText } from '../../../scene/units.ts'
+import { getNodeName, formatTime } from '../../../scene/display-names.ts'
+import { formatDuration } from '../../../scene/format-duration.ts'
 import type { Claim, Finding } from '../claims.ts'
 import { spellCount } from '../phrases.ts'
 import type { FindingText } from '../describe-finding.ts'
@@ -13,7 +13,7 @@ const hasAgreementError = (text: string): boolean =>
 
 const getNodeNames = (plan: Plan): readonly string[] => [
   ...plan.nodes.map(({ name }) => name),
-  ...plan.script.flatMap((intervention) => (intervention.do === 'add' ? nameOf(plan, intervention.node) : [])),
+  ...plan.script.flatMap((intervention) => (intervention.do === 'add' ? getNodeName(plan, intervention.node) : [])),
 ]
 
 /** Returns the formatting and grammar errors in a generated sentence. */
@@ -53,7 +53,7 @@ export function verifyFindingText({ now, without }: FindingText, finding: Findin
   )
   const unnamed = finding.now
     .flatMap(getClaimNodes)
-    .filter((id) => !fullText.toLowerCase().includes(nameOf(plan, id).toLowerCase()))
+    .filter((id) => !fullText.toLowerCase().includes(getNodeName(plan, id).toLowerCase()))
   // With several claims, one may have been dropped to fit the word limit.
   const mayBeTruncated = finding.now.length > 1
   return [
@@ -72,7 +72,7 @@ function getClaimNumbers(claim: Claim, plan: Plan): readonly string[] {
   const [from = 0, to = 0] = 'during' in claim ? (claim.during ?? []) : []
   return [...Object.values(claim), to - from].flatMap((value: unknown) => {
     if (typeof value !== 'number') return Array.isArray(value) ? [String(value.length)] : []
-    return [String(value), timeText(value, plan), durationText(value, plan.protocol), spellCount(value)]
+    return [String(value), formatTime(value, plan), formatDuration(value, plan.protocol), spellCount(value)]
   })
 }
 

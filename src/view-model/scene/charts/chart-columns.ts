@@ -1,0 +1,114 @@
+import type { Micros } from '../../../core/engine/protocol.ts'
+import { countCallsUpTo, countUndelivered, getCallLatency, type CompletedCall, type TimeBins } from './time-bins.ts'
+
+/** Fractions by outcome of the calls that ended in a time bin or spanned it. `ok` is the availability. */
+interface OutcomeFractions {
+  readonly ok: number
+  readonly failed: number
+  readonly unknown: number
+  readonly waiting: number
+}
+
+/** The chart data for one time bin. */
+export interface ChartColumn {
+  readonly from: Micros
+  readonly to: Micros
+  /** Completed calls per second of virtual time, by outcome. */
+  readonly ok: number
+  readonly failed: number
+  readonly unknown: number
+  /** `null` if the bin has no calls. */
+  readonly fractions: OutcomeFractions | null
+  /** Messages per second of virtual time. */
+  readonly delivered: number
+  readonly undelivered: number
+}
+
+/** Returns a column for each bin that overlaps the range `from` to `to`, up to `simulatedUntil`. */
+export function getChartColumns(
+  bins: TimeBins,
+  from: Micros,
+  to: Micros,
+  simulatedUntil: Micros,
+): readonly ChartColumn[] {
+  const first = bins.binOf(Math.max(0, from))
+  const last = bins.binOf(Math.min(to, simulatedUntil))
+  return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => buildColumn(bins, first + i, simulatedUntil))
+}
+
+function buildColumn(bins: TimeBins, bin: number, simulatedUntil: Micros): ChartColumn {
+  const counts = bins.countsOf(bin)
+  const [from, to] = [bins.startOf(bin), bins.endOf(bin)]
+  const perSecond = (count: number) => (count * 1_000_000) / (to - from)
+  return {
+    from,
+    to,
+    ok: perSecond(counts.ok),
+    failed: perSecond(counts.failed),
+    unknown: perSecond(counts.unknown),
+    fractions: getOutcomeFractions(bins, bin, simulatedUntil),
+    delivered: perSecond(counts.delivered),
+    undelivered: perSecond(countUndelivered(counts)),
+  }
+}
+
+/** Returns `null` if no call ended in the bin or was open throughout it. */
+function getOutcomeFractions(bins: TimeBins, bin: number, simulatedUntil: Micros): OutcomeFractions | null {
+  const { ok, failed, unknown } = bins.countsOf(bin)
+  const waiting = bins.openThrough(bin, simulatedUntil)
+  const total = ok + failed + unknown + waiting
+  return total === 0
+    ? null
+    : { ok: ok / total, failed: failed / total, unknown: unknown / total, waiting: waiting / total }
+}
+
+/**
+ * Returns the fraction of completed calls that succeeded, or `null` if there are none. At the end of the run, open
+ * calls count as failures, as in the availability checker.
+ */
+export function getAvailabilityUpTo(bins: TimeBins, at: Micros): number | null {
+  const total = countCallsUpTo(bins.completed, at) + (at >= bins.endsAt ? bins.open.size : 0)
+  return total === 0 ? null : countCallsUpTo(bins.succeeded, at) / total
+}
+
+/** Returns the column that contains `now`, or the previous one if that bin is not fully simulated yet. */
+export function getCurrentColumn(bins: TimeBins, now: Micros, simulatedUntil: Micros): ChartColumn | undefined {
+  const bin = bins.binOf(now)
+  const completeBin = bins.endOf(bin) <= simulatedUntil ? bin : bin - 1
+  return completeBin < 0 ? undefined : buildColumn(bins, completeBin, simulatedUntil)
+}
+
+/** The median (the lower of two middle values) and maximum latency of the successful calls in one bin. */
+export interface LatencySpread {
+  readonly from: Micros
+  readonly to: Micros
+  readonly median: Micros
+  readonly max: Micros
+}
+
+export const getSuccessfulCallsBetween = (bins: TimeBins, from: Micros, to: Micros): readonly CompletedCall[] =>
+  bins.succeeded.slice(countCallsUpTo(bins.succeeded, from - 1), countCallsUpTo(bins.succeeded, to))
+
+/** Returns the latency spread of each non-empty bin. `calls` must be sorted by end time. */
+export function getLatencySpreads(bins: TimeBins, calls: readonly CompletedCall[]): readonly LatencySpread[] {
+  const spreads: LatencySpread[] = []
+  let first = 0
+  for (let i = 1; i <= calls.length; i++) {
+    const [call, next] = [calls[first], calls[i]]
+    if (!call) break
+    const bin = bins.binOf(call.at)
+    if (next && bins.binOf(next.at) === bin) continue
+    const sorted = calls
+      .slice(first, i)
+      .map(getCallLatency)
+      .sort((a, b) => a - b)
+    spreads.push({
+      from: bins.startOf(bin),
+      to: bins.endOf(bin),
+      median: sorted[(sorted.length - 1) >> 1] ?? 0,
+      max: sorted.at(-1) ?? 0,
+    })
+    first = i
+  }
+  return spreads
+}

@@ -1,0 +1,79 @@
+import type { NodeId } from '../../core/engine/protocol.ts'
+import type { Plan } from '../../core/engine/plan.ts'
+import type { TraceEvent } from '../../core/engine/trace.ts'
+import { wasAwaited, type OperationRecord, type World } from '../../core/engine/world.ts'
+import { getNodeName } from './display-names.ts'
+import { replaceIdsWithNames } from './protocol-view-cache.ts'
+import { findResponder, formatCustomResponse, getResponseTemplate } from './receipts.ts'
+import { formatResponseValue, isReadOnly, formatOperationRecord, formatRequest } from './format-requests.ts'
+import { strings } from './strings.ts'
+
+/** The most recent response that a client received, as shown on the stage. */
+export interface LastResponse {
+  readonly client: NodeId
+  /** The result, such as `gate = 5`, or the request if it did not succeed. */
+  readonly text: string
+  /** Text such as "said S1" or "refused". Empty after a success if there is one server or the client asked several. */
+  readonly detail: string
+  readonly isOk: boolean
+  readonly isReadOnly: boolean
+}
+
+/** Returns each client's last response to a read, or to an operation listed in the scenario's `stage.answers`. */
+export function getLastResponses(
+  { nodes, operations }: World,
+  trace: readonly TraceEvent[],
+  plan: Plan,
+): readonly LastResponse[] {
+  const last = new Map<NodeId, OperationRecord>()
+  for (const record of operations) {
+    const { op, client, returnId = -1 } = record
+    if (returnId <= (last.get(client)?.returnId ?? -1) || !wasAwaited(record)) continue
+    if (getResponseTemplate(op, plan) !== undefined || isReadOnly(op, plan.protocol)) last.set(client, record)
+  }
+  return nodes.flatMap(({ state, client }) => {
+    const record = client ? last.get(state.id) : undefined
+    return record ? buildLastResponse(record, trace, plan) : []
+  })
+}
+
+function buildLastResponse(record: OperationRecord, trace: readonly TraceEvent[], plan: Plan): LastResponse {
+  const { client, op, outcome } = record
+  const base = { client, isReadOnly: isReadOnly(op, plan.protocol) }
+  if (outcome !== 'ok') {
+    const detail = outcome === 'failed' ? strings.refused() : strings.noResponse()
+    return { ...base, text: formatRequest(op, plan), detail, isOk: false }
+  }
+  const [server] = findResponder(record, trace)
+  const hasSeveralServers = plan.nodes.filter((node) => !node.client).length > 1
+  const showsResponder = hasSeveralServers && server !== undefined && getRequestRecipients(record, trace).size === 1
+  const text = replaceIdsWithNames(formatCustomResponse(record, plan) ?? formatDefaultResponse(record, plan), (id) =>
+    getNodeName(plan, id),
+  )
+  return {
+    ...base,
+    text,
+    detail: showsResponder ? strings.reportedBy({ server: getNodeName(plan, server) }) : '',
+    isOk: true,
+  }
+}
+
+function formatDefaultResponse(record: OperationRecord, plan: Plan): string {
+  const { op, key } = record.op
+  const isRead = plan.protocol.operations.some((operation) => operation.op === op && operation.semantics === 'read')
+  if (record.value === undefined && !isRead)
+    return strings.requestSucceeded({ request: formatRequest(record.op, plan) })
+  return isRead && key !== undefined
+    ? `${key} = ${formatResponseValue(record.value)}`
+    : formatOperationRecord(record, plan)
+}
+
+/** Returns the servers that the request was sent to. If there are several, no single one is the responder. */
+function getRequestRecipients({ callId, client }: OperationRecord, trace: readonly TraceEvent[]): ReadonlySet<NodeId> {
+  const servers = new Set<NodeId>()
+  for (let id = callId; id < trace.length && trace[id]?.step === trace[callId]?.step; id++) {
+    const event = trace[id]
+    if (event?.kind === 'send' && event.node === client) servers.add(event.birth.to)
+  }
+  return servers
+}

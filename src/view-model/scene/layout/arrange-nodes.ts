@@ -1,0 +1,137 @@
+import { clamp, distance, minPairDistance, type Point, type Rect } from './geometry.ts'
+import type { StageSizes } from './stage-sizes.ts'
+
+export interface NodeArrangement {
+  readonly servers: readonly Point[]
+  readonly clients: readonly Point[]
+}
+
+/** The edges of an area along which clients are placed. With a partition, the edge away from the crack. */
+export type ClientEdge = 'left' | 'right' | 'both'
+
+/** Places servers in `area` with the clients beside or below them, whichever leaves more space between nodes. */
+export function arrangeNodes(
+  area: Rect,
+  servers: number,
+  clients: number,
+  edge: ClientEdge,
+  sizes: StageSizes,
+): NodeArrangement {
+  const beside = clientsBeside(area, servers, clients, edge, sizes)
+  if (clients === 0) return beside
+  const below = clientsBelow(area, servers, clients, sizes)
+  const enough = sizes.radius * 3.4
+  const spacing = ({ servers: s, clients: c }: NodeArrangement): number =>
+    Math.min(minPairDistance([...s, ...c]), enough)
+  return spacing(beside) >= spacing(below) ? beside : below
+}
+
+function clientsBeside(
+  area: Rect,
+  servers: number,
+  clients: number,
+  edge: ClientEdge,
+  sizes: StageSizes,
+): NodeArrangement {
+  const strip = sizes.client * 2 + 56 * sizes.unit
+  const onLeft = edge === 'both' ? Math.ceil(clients / 2) : edge === 'left' ? clients : 0
+  const onRight = clients - onLeft
+  const inner = {
+    ...area,
+    left: area.left + (onLeft > 0 ? strip : 0),
+    right: area.right - (onRight > 0 ? strip : 0),
+  }
+  const column = (count: number, x: number): readonly Point[] =>
+    Array.from({ length: count }, (_, i) => ({
+      x,
+      y: area.top + (area.bottom - area.top) * getClientYFraction(i, count, servers),
+    }))
+  return {
+    servers: placeServers(getServerBounds(inner, sizes), servers),
+    clients: interleave(column(onLeft, area.left + strip / 2), column(onRight, area.right - strip / 2)),
+  }
+}
+
+/** A lone client is placed lower than a lone server, so that their link leaves space for the server's labels. */
+function getClientYFraction(i: number, count: number, servers: number): number {
+  if (count === 1) return servers === 1 ? 0.76 : 0.5
+  return 0.2 + (0.6 * i) / (count - 1)
+}
+
+function interleave(left: readonly Point[], right: readonly Point[]): readonly Point[] {
+  return Array.from({ length: Math.max(left.length, right.length) }, (_, i) => [left[i], right[i]])
+    .flat()
+    .filter((point) => point !== undefined)
+}
+
+function clientsBelow(area: Rect, servers: number, clients: number, sizes: StageSizes): NodeArrangement {
+  const row = sizes.client * 2 + sizes.small + 20 * sizes.unit
+  const step = (area.right - area.left) / clients
+  return {
+    servers: placeServers(getServerBounds({ ...area, bottom: area.bottom - row }, sizes), servers),
+    clients: Array.from({ length: clients }, (_, i) => ({
+      x: area.left + step * (i + 0.5),
+      y: area.bottom - row + sizes.client + 4 * sizes.unit,
+    })),
+  }
+}
+
+/** Returns the bounds for server centers, leaving space for crowns above and cells beside and below. */
+function getServerBounds(area: Rect, { radius, small, cellHeight, unit }: StageSizes): Rect {
+  const width = area.right - area.left
+  const beside = radius + clamp((width - 11 * radius) * 0.25, 38 * unit, 90 * unit)
+  const bounds = {
+    left: area.left + beside,
+    right: area.right - beside,
+    top: area.top + radius + 34 * unit,
+    bottom: area.bottom - radius - Math.max(small, cellHeight) - Math.max(24 * unit, 4),
+  }
+  const middle = (bounds.top + bounds.bottom) / 2
+  const center = (bounds.left + bounds.right) / 2
+  return {
+    left: Math.min(bounds.left, center),
+    right: Math.max(bounds.right, center),
+    top: Math.min(bounds.top, middle),
+    bottom: Math.max(bounds.bottom, middle),
+  }
+}
+
+/** Places up to four servers at fixed positions, and more of them evenly on an ellipse, clockwise from the top. */
+function placeServers(bounds: Rect, count: number): readonly Point[] {
+  const at = (x: number, y: number): Point => ({
+    x: bounds.left + (bounds.right - bounds.left) * x,
+    y: bounds.top + (bounds.bottom - bounds.top) * y,
+  })
+  const isWide = bounds.right - bounds.left > (bounds.bottom - bounds.top) * 1.3
+  switch (count) {
+    case 1:
+      return [at(0.5, 0.4)]
+    case 2:
+      return isWide ? [at(0.14, 0.45), at(0.86, 0.45)] : [at(0.42, 0), at(0.58, 1)]
+    case 3:
+      return [at(0.5, 0), at(isWide ? 0.9 : 1, 1), at(isWide ? 0.1 : 0, 1)]
+    case 4:
+      return [at(0.1, 0), at(0.9, 0), at(0.9, 1), at(0.1, 1)]
+    default:
+      return alongEllipse(at(0.5, 0.5), (bounds.right - bounds.left) / 2, (bounds.bottom - bounds.top) / 2, count)
+  }
+}
+
+const SAMPLES = 720
+
+function alongEllipse(center: Point, rx: number, ry: number, count: number): readonly Point[] {
+  const points = Array.from({ length: SAMPLES + 1 }, (_, i): Point => {
+    const angle = (2 * Math.PI * i) / SAMPLES
+    return { x: center.x + rx * Math.sin(angle), y: center.y - ry * Math.cos(angle) }
+  })
+  const steps = points.slice(1).map((point, i) => distance(point, points[i] ?? point))
+  const perimeter = steps.reduce((sum, step) => sum + step, 0)
+  const positions: Point[] = []
+  let arcLength = 0
+  for (const [i, step] of steps.entries()) {
+    if (positions.length < count && arcLength >= (perimeter * positions.length) / count - 1e-9)
+      positions.push(points[i] ?? center)
+    arcLength += step
+  }
+  return positions
+}

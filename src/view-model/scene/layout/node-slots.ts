@@ -1,0 +1,215 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { touchesCrack, type CrackPath } from './crack-path.ts'
+import { getNodeRect, getStageBounds, STAGE_MARGIN } from './node-extents.ts'
+import { rectsOverlap, type Point, type Rect } from './geometry.ts'
+import { RECEIPT_SIZES, findReceiptSlot } from './receipt-slots.ts'
+import type { StageBox, StageSizes } from './stage-sizes.ts'
+import { LINE_HEIGHT, emptyTextSlot, type TextSlot } from './label-slots.ts'
+
+/** Space reserved for a row of cells. The point is the row's center if it is `below`, else its end at the node. */
+export interface CellSlot extends Point {
+  readonly towards: 'left' | 'right' | 'below'
+  /** Maximum row width; 0 if there is no space. */
+  readonly width: number
+  /** Free height, measured down from the top of the first row. */
+  readonly depth: number
+  /** Like `depth`, but ignoring receipt slots, because a receipt can move out of the way. */
+  readonly maxDepth?: number
+  /** Horizontal range that a row near the edge of the stage may use if it is too wide to be centered. */
+  readonly stretch?: Pick<Rect, 'left' | 'right'>
+}
+
+/** Space reserved around a node for its stored items, its lines of text and, for a client, its receipt. */
+export interface NodeSlots {
+  readonly cells: CellSlot
+  readonly text: TextSlot
+  readonly receipt?: Rect
+}
+
+export interface PlacedNode extends Point {
+  readonly id: NodeId
+  readonly client: boolean
+}
+
+const MAX_LINES = 2
+/** Minimum row width in multiples of the font size: enough for `✓ 1–51`. */
+const MIN_WIDTH_EM = 4.4
+const MAX_WIDTH_EM = 22
+const MAX_STRETCH_EM = 26
+
+/** Returns empty slots for a node, whose storage is then shown only in the panel. */
+export const emptyNodeSlots = ({ x, y }: Point): NodeSlots => ({
+  cells: { x, y, towards: 'below', width: 0, depth: 0 },
+  text: emptyTextSlot({ x, y }),
+})
+
+/** Allocates centered slots under each node, as wide as its neighbors allow: cells first, then text. */
+export function allocateNodeSlots(
+  nodes: readonly PlacedNode[],
+  box: StageBox,
+  sizes: StageSizes,
+): ReadonlyMap<NodeId, NodeSlots> {
+  const slotsById = new Map(nodes.map((node) => [node.id, getSlotsUnder(node, nodes, box, sizes)]))
+  const taken = nodes.flatMap((node) => [getNodeRect(node, sizes), ...getSlotRects(slotsById.get(node.id), sizes)])
+  for (const node of nodes) {
+    const slots = slotsById.get(node.id)
+    if (!slots || !node.client) continue
+    const textRect = slots.text.lines > 0 ? getTextSlotRect(slots.text, sizes) : undefined
+    // A receipt takes priority over the client's own text.
+    const others = taken.filter((rect) => rect.left !== textRect?.left || rect.top !== textRect.top)
+    const receipt = [taken, others]
+      .flatMap((obstacles) => RECEIPT_SIZES.map((size) => ({ obstacles, size })))
+      .reduce<Rect | undefined>(
+        (found, { obstacles, size }) => found ?? findReceiptSlot(node, size, nodes, obstacles, box, sizes),
+        undefined,
+      )
+    if (!receipt) continue
+    taken.push(receipt)
+    slotsById.set(node.id, {
+      ...slots,
+      text: textRect && rectsOverlap(receipt, textRect) ? emptyTextSlot(node) : slots.text,
+      receipt,
+    })
+  }
+  const receipts = new Set([...slotsById.values()].map(({ receipt }) => receipt))
+  return new Map(
+    [...slotsById].map(([id, slots]) => {
+      const own = getSlotRects(slots, sizes)
+      const others = taken.filter(
+        (rect) => !own.some((ownRect) => ownRect.left === rect.left && ownRect.top === rect.top),
+      )
+      const depth = getDepth(slots, others, box, sizes)
+      const fixed = others.filter((rect) => !receipts.has(rect))
+      const maxDepth = getDepth(slots, fixed, box, sizes)
+      return [
+        id,
+        { ...slots, cells: { ...slots.cells, depth, maxDepth, ...getStretch(slots.cells, others, box, sizes) } },
+      ]
+    }),
+  )
+}
+
+/** Widens a row of cells at the stage's edge up to the next obstacle, or to the center if another row faces it. */
+function getStretch(
+  cells: CellSlot,
+  others: readonly Rect[],
+  box: StageBox,
+  sizes: StageSizes,
+): Pick<CellSlot, 'stretch'> {
+  const row = getCellSlotRect(cells, sizes)
+  const edges = getStageBounds(box)
+  const [isLeft, isRight] = [row.left < edges.left + 1, row.right > edges.right - 1]
+  if (cells.width === 0 || isLeft === isRight) return {}
+  const neighbors = others.filter(({ top, bottom }) => top < row.bottom && bottom > row.top)
+  const hasOppositeRow = neighbors.some((rect) => (isLeft ? rect.right > edges.right - 1 : rect.left < edges.left + 1))
+  const maxWidth = Math.min(MAX_STRETCH_EM * sizes.small, box.width / (hasOppositeRow ? 2 : 1) - 2 * STAGE_MARGIN)
+  const free = neighbors.map((rect) => {
+    const isInward = isLeft ? rect.right > row.right : rect.left < row.left
+    return isInward ? (isLeft ? rect.left - row.left : row.right - rect.right) - STAGE_MARGIN : maxWidth
+  })
+  const width = Math.min(maxWidth, ...free)
+  if (width <= cells.width) return {}
+  return {
+    stretch: isLeft ? { left: row.left, right: row.left + width } : { left: row.right - width, right: row.right },
+  }
+}
+
+/** Shortens a stretched row of cells so that it does not cross a partition's crack into the other side. */
+export function clipSlotsAtCracks(slots: NodeSlots, cracks: readonly CrackPath[], sizes: StageSizes): NodeSlots {
+  const { stretch, ...cells } = slots.cells
+  const row = getCellSlotRect(cells, sizes)
+  if (!stretch || !touchesCrack({ ...row, ...stretch }, cracks)) return slots
+  const shorter = [0.8, 0.6, 0.4, 0.2]
+    .map((fraction) => ({
+      left: row.left + (stretch.left - row.left) * fraction,
+      right: row.right + (stretch.right - row.right) * fraction,
+    }))
+    .find((range) => !touchesCrack({ ...row, ...range }, cracks))
+  return { ...slots, cells: { ...cells, ...(shorter && { stretch: shorter }) } }
+}
+
+/** Returns the free height from the top of the row to the next obstacle or the bottom of the stage. */
+function getDepth({ cells, text }: NodeSlots, others: readonly Rect[], box: StageBox, sizes: StageSizes): number {
+  if (cells.width === 0) return 0
+  const width = text.lines > 0 ? Math.min(cells.width, text.width) : cells.width
+  const { left, right, top } = getCellSlotRect({ ...cells, width }, sizes)
+  const below = others.filter((rect) => rect.left < right && rect.right > left && rect.bottom > top)
+  return Math.min(getStageBounds(box).bottom, ...below.map((rect) => rect.top - STAGE_MARGIN)) - top
+}
+
+function getSlotsUnder(node: PlacedNode, nodes: readonly PlacedNode[], box: StageBox, sizes: StageSizes): NodeSlots {
+  const { cellHeight, small } = sizes
+  const { x } = node
+  const top = getSlotsTop(node, sizes)
+  const rowHeight = node.client ? 0 : cellHeight + 3
+  const width = node.client ? 0 : getAvailableWidth(node, top, top + cellHeight, nodes, box, sizes)
+  const textTop = top + (width > 0 ? rowHeight : 0)
+  for (let lines = MAX_LINES; lines > 0; lines--) {
+    const textWidth = getAvailableWidth(node, textTop, textTop + lines * small * LINE_HEIGHT, nodes, box, sizes)
+    if (textWidth === 0) continue
+    const text: TextSlot = {
+      x,
+      y: textTop + (small * LINE_HEIGHT) / 2,
+      anchor: 'middle',
+      lines,
+      width: textWidth,
+    }
+    return { cells: { x, y: top + cellHeight / 2, towards: 'below', width, depth: 0 }, text }
+  }
+  return { cells: { x, y: top + cellHeight / 2, towards: 'below', width, depth: 0 }, text: emptyTextSlot(node) }
+}
+
+const getSlotsTop = (node: PlacedNode, sizes: StageSizes): number => getNodeRect(node, sizes).bottom + 2 * sizes.unit
+
+/** Returns the width available under a node between `top` and `bottom`, or 0 if it is too narrow or off stage. */
+function getAvailableWidth(
+  node: PlacedNode,
+  top: number,
+  bottom: number,
+  nodes: readonly PlacedNode[],
+  { width, height }: StageBox,
+  sizes: StageSizes,
+): number {
+  const { small, cellHeight } = sizes
+  if (bottom > height - STAGE_MARGIN) return 0
+  const own = getNodeRect(node, sizes)
+  let half = Math.min(node.x, width - node.x, (MAX_WIDTH_EM * small) / 2 + STAGE_MARGIN) - STAGE_MARGIN
+  for (const other of nodes) {
+    if (other === node) continue
+    const dx = Math.abs(other.x - node.x)
+    const body = getNodeRect(other, sizes)
+    const otherTop = getSlotsTop(other, sizes)
+    const otherBottom = otherTop + (other.client ? 0 : cellHeight + 3) + MAX_LINES * small * LINE_HEIGHT
+    if (body.top < bottom && body.bottom > top) half = Math.min(half, dx - (body.right - body.left) / 2 - 5)
+    // Side-by-side nodes split the space evenly. The slots of a node directly above end before this node.
+    const isBeside = other.y >= node.y || dx > (own.right - own.left) / 2 + 5
+    if (isBeside && otherTop < bottom && otherBottom > top) half = Math.min(half, dx / 2 - 4)
+  }
+  return half * 2 < MIN_WIDTH_EM * small ? 0 : half * 2
+}
+
+/** Returns the rectangles that a node's slots cover when they are full. */
+export function getSlotRects(slots: NodeSlots | undefined, sizes: StageSizes): readonly Rect[] {
+  if (!slots) return []
+  const { cells, text, receipt } = slots
+  return [
+    ...(cells.width > 0 ? [{ ...getCellSlotRect(cells, sizes), ...cells.stretch }] : []),
+    ...(text.lines > 0 ? [getTextSlotRect(text, sizes)] : []),
+    ...(receipt ? [receipt] : []),
+  ]
+}
+
+export function getCellSlotRect({ x, y, towards, width }: CellSlot, { cellHeight }: StageSizes): Rect {
+  const left = towards === 'right' ? x : towards === 'left' ? x - width : x - width / 2
+  return { left, right: left + width, top: y - cellHeight / 2, bottom: y + cellHeight / 2 }
+}
+
+export function getTextSlotRect({ x, y, anchor, lines, width }: TextSlot, { small }: StageSizes): Rect {
+  const left = anchor === 'start' ? x : anchor === 'end' ? x - width : x - width / 2
+  const line = small * LINE_HEIGHT
+  return { left, right: left + width, top: y - line / 2, bottom: y + line * (lines - 0.5) }
+}
+
+/** Returns the width of a row of `count` cells, each with three characters and a check mark, plus an ellipsis. */
+export const getCellRowWidth = ({ cell, unit, gap }: StageSizes, count: number): number =>
+  cell * 1.1 + count * (cell * 1.95 + 26 * unit + gap) - gap

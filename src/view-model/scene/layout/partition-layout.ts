@@ -1,0 +1,167 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { getCrackAmplitude, buildCrackPath, projectOntoLine, type CrackPath } from './crack-path.ts'
+import { getNodeRect } from './node-extents.ts'
+import { distance, rectAround, type Point, type Rect } from './geometry.ts'
+import type { PlacedNode } from './node-slots.ts'
+import { findSeparatingLine, type SeparatingLine } from './separating-line.ts'
+import type { StageBox, StageSizes } from './stage-sizes.ts'
+
+/** The geometry of a partition: a background area for each side, and the cracks between them. Nodes do not move. */
+export interface PartitionLayout {
+  readonly areas: readonly SideArea[]
+  readonly cracks: readonly CrackPath[]
+}
+
+/** The background polygon of one side of a partition. */
+export interface SideArea {
+  /** Index of the side, or `undefined` for a node that can reach all sides. */
+  readonly side: number | undefined
+  readonly outline: readonly Point[]
+}
+
+const NO_PARTITION: PartitionLayout = { areas: [], cracks: [] }
+
+/** Pixels by which side areas extend past the stage, so that they also lie under the UI at its edges. */
+export const STAGE_OVERSCAN = 400
+
+/** Lays out a partition. If no straight line separates two sides, draws a circle around each node and no crack. */
+export function layOutPartition(
+  nodes: readonly PlacedNode[],
+  sides: readonly (readonly NodeId[])[],
+  box: StageBox,
+  sizes: StageSizes,
+): PartitionLayout {
+  const groups = sides.map((side) => nodes.filter(({ id }) => side.includes(id))).filter((group) => group.length > 0)
+  if (groups.length < 2) return NO_PARTITION
+  const islands = (members: readonly PlacedNode[], side?: number): readonly SideArea[] =>
+    members.map((node) => ({ side, outline: getIslandOutline(node, sizes) }))
+  const others = nodes.filter((node) => !groups.some((group) => group.includes(node)))
+  const neutral = islands(others)
+  const borders = findBorders(withNeutralNodes(groups, others), sizes) ?? findBorders(groups, sizes)
+  if (!borders) return { areas: [...groups.flatMap((group, side) => islands(group, side)), ...neutral], cracks: [] }
+  const stage = rectAround({ x: box.width / 2, y: box.height / 2 }, box.width / 2 + STAGE_OVERSCAN, box.height / 2 + 20)
+  const polygons = groups.map((_, side) => getSidePolygon(side, borders, stage))
+  return {
+    areas: [
+      ...polygons.map((polygon, side) => ({ side, outline: polygon.flatMap((edge) => getEdgePoints(edge, sizes)) })),
+      ...neutral,
+    ],
+    cracks: borders.flatMap((border) => buildBorderCrack(border, polygons.flat(), sizes)),
+  }
+}
+
+/** Adds each node that reaches all sides to the group of its nearest server, so that no crack crosses their link. */
+const withNeutralNodes = (
+  groups: readonly (readonly PlacedNode[])[],
+  others: readonly PlacedNode[],
+): readonly (readonly PlacedNode[])[] => {
+  const servers = groups.flat().filter(({ client }) => !client)
+  const nearestTo = (node: PlacedNode) => servers.toSorted((a, b) => distance(a, node) - distance(b, node))[0] ?? node
+  return groups.map((group) => [...group, ...others.filter((node) => group.includes(nearestTo(node)))])
+}
+
+/** The line between sides `a` and `b`. */
+interface Border extends SeparatingLine {
+  readonly a: number
+  readonly b: number
+}
+
+function findBorders(groups: readonly (readonly PlacedNode[])[], sizes: StageSizes): readonly Border[] | undefined {
+  const amplitude = getCrackAmplitude(sizes.unit) + 2
+  const centers = groups.map((group) => group.map((node) => rectAround(node, amplitude, amplitude)))
+  // Prefer a line that also clears the nodes' crowns, names and cells.
+  const bodies = groups.map((group) => group.map((node) => getRectWithCells(node, sizes)))
+  const borders: Border[] = []
+  for (let a = 0; a < groups.length; a++) {
+    for (let b = a + 1; b < groups.length; b++) {
+      const separate = (rects: readonly (readonly Rect[])[]) => findSeparatingLine(rects[a] ?? [], rects[b] ?? [])
+      const separator = separate(bodies) ?? separate(centers)
+      if (!separator) return undefined
+      borders.push({ ...separator, a, b })
+    }
+  }
+  return borders
+}
+
+function getRectWithCells(node: PlacedNode, sizes: StageSizes): Rect {
+  const body = getNodeRect(node, sizes)
+  return node.client ? body : { ...body, bottom: body.bottom + sizes.cellHeight }
+}
+
+/** An edge of a side's polygon. `border` is the border that it lies on, if any. */
+interface Edge {
+  readonly from: Point
+  readonly to: Point
+  readonly border: Border | undefined
+}
+
+/** Returns the part of the stage that belongs to a side, as a convex clockwise polygon. */
+function getSidePolygon(side: number, borders: readonly Border[], { left, right, top, bottom }: Rect): readonly Edge[] {
+  const corners = [
+    { x: left, y: top },
+    { x: right, y: top },
+    { x: right, y: bottom },
+    { x: left, y: bottom },
+  ]
+  let edges: readonly Edge[] = corners.map((from, i) => ({
+    from,
+    to: corners[(i + 1) % corners.length] ?? from,
+    border: undefined,
+  }))
+  for (const border of borders) {
+    if (border.a === side) edges = clipPolygon(edges, border, 1)
+    else if (border.b === side) edges = clipPolygon(edges, border, -1)
+  }
+  return edges
+}
+
+/** Removes the part of a polygon that lies beyond `border`. */
+function clipPolygon(edges: readonly Edge[], border: Border, sign: 1 | -1): readonly Edge[] {
+  const { normal, offset } = border
+  const signedDistance = ({ x, y }: Point): number => sign * (x * normal.x + y * normal.y - offset)
+  const remaining: Edge[] = []
+  for (const edge of edges) {
+    const [p, q] = [signedDistance(edge.from), signedDistance(edge.to)]
+    if (p > 0 && q > 0) continue
+    const fraction = p / (p - q)
+    const cut = {
+      x: edge.from.x + (edge.to.x - edge.from.x) * fraction,
+      y: edge.from.y + (edge.to.y - edge.from.y) * fraction,
+    }
+    remaining.push({ ...edge, from: p > 0 ? cut : edge.from, to: q > 0 ? cut : edge.to })
+  }
+  // Close the gap in the outline with an edge along the border.
+  return remaining.flatMap((edge, i): readonly Edge[] => {
+    const next = remaining[(i + 1) % remaining.length] ?? edge
+    const isOpen = Math.hypot(next.from.x - edge.to.x, next.from.y - edge.to.y) > 0.01
+    return isOpen ? [edge, { from: edge.to, to: next.from, border }] : [edge]
+  })
+}
+
+/** Returns the outline points of an edge: a jagged line on a border, and only the start point otherwise. */
+function getEdgePoints({ from, to, border }: Edge, { unit }: StageSizes): readonly Point[] {
+  if (!border) return [from]
+  const [start, end] = [projectOntoLine(border, from), projectOntoLine(border, to)]
+  const points = buildCrackPath(border, Math.min(start, end), Math.max(start, end), unit)
+  return start < end ? points : points.toReversed()
+}
+
+function buildBorderCrack(border: Border, edges: readonly Edge[], { unit }: StageSizes): readonly CrackPath[] {
+  const positions = edges
+    .filter((edge) => edge.border === border)
+    .flatMap(({ from, to }) => [projectOntoLine(border, from), projectOntoLine(border, to)])
+  if (positions.length === 0) return []
+  const crack = buildCrackPath(border, Math.min(...positions), Math.max(...positions), unit)
+  // The crack is animated from the top down.
+  return [(crack[0]?.y ?? 0) <= (crack.at(-1)?.y ?? 0) ? crack : crack.toReversed()]
+}
+
+const ISLAND_VERTICES = 24
+
+function getIslandOutline({ x, y, client }: PlacedNode, sizes: StageSizes): readonly Point[] {
+  const radius = (client ? sizes.client * 1.2 : sizes.radius) + 14 * sizes.unit
+  return Array.from({ length: ISLAND_VERTICES }, (_, i) => {
+    const angle = (2 * Math.PI * i) / ISLAND_VERTICES
+    return { x: x + radius * Math.cos(angle), y: y + radius * Math.sin(angle) }
+  })
+}

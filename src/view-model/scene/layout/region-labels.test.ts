@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest'
+import { distanceToRect } from './geometry.ts'
+import { layOutSmallCluster } from './stage-layout.ts'
+import type { LayoutNode } from './stage-columns.ts'
+import { layOutLargeCluster } from './ring-layout.ts'
+import { findLayoutOverlaps, testStages } from './testing/overlaps.ts'
+
+const node = (id: string, region?: string, name = id): LayoutNode => ({
+  id,
+  name,
+  client: id.startsWith('c'),
+  ...(region !== undefined && { region }),
+})
+const threeRegions = [
+  node('n1', 'Frankfurt'),
+  node('n2', 'Frankfurt'),
+  node('n3', 'Virginia'),
+  node('n4', 'Virginia'),
+  node('n5', 'Tokyo'),
+  node('c1', 'Frankfurt'),
+]
+const namesIn = (nodes: readonly LayoutNode[]) =>
+  layOutSmallCluster(nodes, [], testStages.laptop).regionLabels.map(({ name }) => name)
+
+test.each(Object.entries(testStages))(
+  'labels each region next to one of its nodes, without overlaps, on stage %s',
+  (_, box) => {
+    const layout = layOutSmallCluster(threeRegions, [], box)
+    expect(layout.regionLabels.map(({ name }) => name)).toEqual(['Frankfurt', 'Virginia', 'Tokyo'])
+    expect(findLayoutOverlaps(layout, threeRegions)).toEqual([])
+    for (const { nodes, rect } of layout.regionLabels) {
+      const nearest = [...layout.positions].toSorted(
+        ([, a], [, b]) => distanceToRect(rect, a) - distanceToRect(rect, b),
+      )[0]
+      expect(nodes).toContain(nearest?.[0])
+    }
+  },
+)
+
+test('omits the label of a region named like one of its nodes or containing all nodes', () => {
+  expect(namesIn([node('n1', 'London', 'London'), node('n2', 'Sydney'), node('c1', 'London')])).toEqual(['Sydney'])
+  expect(namesIn([node('n1', 'London'), node('n2', 'London')])).toEqual([])
+  expect(namesIn([node('n1', 'London'), node('n2')])).toEqual(['London'])
+})
+
+test('lays out 128 servers in 128 regions within 2 s of CPU time', () => {
+  const many = Array.from({ length: 128 }, (_, i) => node(`n${i}`, `Region ${i}`))
+  const before = process.cpuUsage()
+  expect(layOutLargeCluster(many, [], testStages.laptop).regionLabels).not.toEqual([])
+  expect(process.cpuUsage(before).user / 1000).toBeLessThan(2000)
+})

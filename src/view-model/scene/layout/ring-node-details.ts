@@ -1,0 +1,60 @@
+import { getStageBounds } from './node-extents.ts'
+import { clamp, type Point, type Rect } from './geometry.ts'
+import type { RingSlot } from './ring-placement.ts'
+import { getCellRowWidth, type NodeSlots } from './node-slots.ts'
+import type { StageBox, StageSizes } from './stage-sizes.ts'
+import { LINE_HEIGHT } from './label-slots.ts'
+
+/** The amount of detail to show for a node in a ring layout. */
+export interface DetailSize {
+  readonly lines: number
+  readonly width: number
+  /** Number of cells to show; may be 0. */
+  readonly cells: number
+  /** Extra space between the node and its details, in pixels. */
+  readonly padding: number
+}
+
+/** Extra clearance at the bottom of the ring, where a node's crown points inward. */
+const CROWN_CLEARANCE = 20
+
+/** Places a node's details next to it inside the ring: lines of text, with the cells below them. */
+export function placeRingNodeDetails(
+  position: Point,
+  { inward }: RingSlot,
+  { lines, width, cells, padding }: DetailSize,
+  box: StageBox,
+  sizes: StageSizes,
+): NodeSlots & { readonly rect: Rect } {
+  const { radius, small, cellHeight, unit } = sizes
+  const line = small * LINE_HEIGHT
+  const halfWidth = Math.max(width, cells > 0 ? getCellRowWidth(sizes, cells) : 0) / 2
+  const halfHeight = (lines * line + (cells > 0 ? cellHeight + small * 0.5 : 0)) / 2
+  // Move the whole block inward past the node's tangent, so that it cannot overlap the neighbors.
+  const clearance = radius + (14 + CROWN_CLEARANCE * Math.max(0, -inward.y)) * unit + padding
+  const offset = clearance + Math.abs(inward.x) * halfWidth + Math.abs(inward.y) * halfHeight
+  const bounds = getStageBounds(box)
+  const x = clamp(position.x + inward.x * offset, bounds.left + halfWidth, bounds.right - halfWidth)
+  const y = clamp(position.y + inward.y * offset, bounds.top + halfHeight, bounds.bottom - halfHeight)
+  const rect = { left: x - halfWidth, right: x + halfWidth, top: y - halfHeight, bottom: y + halfHeight }
+  const isBeside = Math.abs(inward.x) > 0.35
+  const isRight = inward.x > 0
+  const edge = !isBeside ? x : isRight ? rect.left : rect.right
+  return {
+    rect,
+    text: {
+      x: edge,
+      y: rect.top + line / 2,
+      anchor: !isBeside ? 'middle' : isRight ? 'start' : 'end',
+      lines,
+      width: halfWidth * 2,
+    },
+    cells: {
+      x: edge,
+      y: rect.bottom - cellHeight / 2,
+      towards: !isBeside ? 'below' : isRight ? 'right' : 'left',
+      width: cells > 0 ? getCellRowWidth(sizes, cells) : 0,
+      depth: cellHeight,
+    },
+  }
+}

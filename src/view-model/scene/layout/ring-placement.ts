@@ -1,0 +1,117 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { distanceToRect, minPairDistance, rectsOverlap, type Point, type Rect } from './geometry.ts'
+import { createEllipse, type Ellipse, type EllipsePoint } from './ellipse.ts'
+import { groupNodesBySide, type LayoutNode } from './stage-columns.ts'
+import { emptyNodeSlots, getTextSlotRect, type NodeSlots } from './node-slots.ts'
+import { getCrowdedSizes, hasNameInside, getMaxNodeRadius, type StageBox, type StageSizes } from './stage-sizes.ts'
+import { singleLineSlot } from './label-slots.ts'
+
+/** The section of the ring layout that belongs to one node. */
+export interface RingSlot {
+  readonly inward: Point
+  /** Length of the section in pixels. Within it, pointer events hit only this node. */
+  readonly arcLength: number
+  /** Width in pixels for the name beside the node; 0 if there is no space or the name is on the disc. */
+  readonly nameWidth: number
+}
+
+export interface RingPlacement {
+  readonly sizes: StageSizes
+  readonly positions: ReadonlyMap<NodeId, Point>
+  readonly ringSlots: ReadonlyMap<NodeId, RingSlot>
+}
+
+/** Minimum distance between the centers of neighbors, in radii. */
+const MIN_PITCH_RADII = 2.7
+const MIN_RADIUS = 2
+
+/**
+ * Places all nodes on an ellipse, clockwise from the top in scenario order. Nodes on the same side of a planned
+ * partition are adjacent, so that a straight crack can separate the sides.
+ */
+export function placeOnRing(
+  nodes: readonly LayoutNode[],
+  plannedSides: readonly (readonly NodeId[])[],
+  box: StageBox,
+): RingPlacement {
+  const grouped = groupNodesBySide(nodes, plannedSides).flat()
+  const ordered = [...grouped, ...nodes.filter((node) => !grouped.includes(node))]
+  let [low, high] = [MIN_RADIUS, getMaxNodeRadius(box, nodes.length)]
+  const best = tryRing(high, ordered, box)
+  if (best) return best
+  while (high - low > 0.25) {
+    const middle = (low + high) / 2
+    if (tryRing(middle, ordered, box)) low = middle
+    else high = middle
+  }
+  const ring = tryRing(low, ordered, box)
+  if (!ring) throw new Error('The ring does not fit even at the minimum radius')
+  return ring
+}
+
+/** Spaces discs of this radius evenly on the ring. Returns `undefined` if they would be too close. */
+function tryRing(radius: number, nodes: readonly LayoutNode[], box: StageBox): RingPlacement | undefined {
+  const sizes = getCrowdedSizes(radius, box)
+  const ellipse = fitEllipse(nodes, box, sizes)
+  const pitch = ellipse.length / nodes.length
+  if (pitch < radius * MIN_PITCH_RADII) return undefined
+  const points = new Map(nodes.map(({ id }, i): [NodeId, EllipsePoint] => [id, ellipse.at(i * pitch)]))
+  if (minPairDistance([...points.values()]) < radius * 2.2) return undefined
+  return { sizes, positions: points, ringSlots: getRingSlots(nodes, points, pitch, sizes) }
+}
+
+/** Fits an ellipse into the stage, leaving space outside it for crowns and names. */
+function fitEllipse(nodes: readonly LayoutNode[], { width, height }: StageBox, sizes: StageSizes): Ellipse {
+  const { radius, small, unit } = sizes
+  const hasNames = !hasNameInside(sizes) || nodes.some((node) => node.client)
+  const beside = radius + Math.max(17 * unit, hasNames ? 5 + nameWidth(sizes) : 0)
+  const above = radius + Math.max(32 * unit, hasNames ? small * 1.5 : 0)
+  const below = radius + Math.max(17 * unit, hasNames ? small * 1.5 : 0)
+  const [rx, ry] = [width / 2 - beside, (height - above - below) / 2]
+  return createEllipse({ x: width / 2, y: above + ry }, Math.max(rx, 1), Math.max(ry, 1))
+}
+
+/** Returns the width of a name such as `S42`. */
+const nameWidth = ({ small }: StageSizes): number => small * 2.3
+
+/** Returns each node's section of the ring. If not all names fit, only every nth node gets space for one. */
+function getRingSlots(
+  nodes: readonly LayoutNode[],
+  points: ReadonlyMap<NodeId, EllipsePoint>,
+  pitch: number,
+  sizes: StageSizes,
+): ReadonlyMap<NodeId, RingSlot> {
+  const nameInterval = Math.ceil((nameWidth(sizes) + 4) / pitch)
+  return new Map(
+    nodes.map((node, i): [NodeId, RingSlot] => {
+      const inward = points.get(node.id)?.inward ?? { x: 0, y: 1 }
+      const isOutside = node.client || !hasNameInside(sizes)
+      // The last node is next to the first, which always gets a name.
+      const getsName = i % nameInterval === 0 && i + nameInterval <= nodes.length
+      return [node.id, { inward, arcLength: pitch, nameWidth: isOutside && getsName ? pitch * nameInterval - 4 : 0 }]
+    }),
+  )
+}
+
+/** Returns slots outside the ring for the names of clients and of discs too small to hold their name. */
+export function getRingNameSlots({ positions, ringSlots, sizes }: RingPlacement): ReadonlyMap<NodeId, NodeSlots> {
+  const { radius, small } = sizes
+  const discs = [...positions.values()]
+  const taken: Rect[] = []
+  return new Map(
+    [...positions].map(([id, position]): [NodeId, NodeSlots] => {
+      const { inward, nameWidth: width } = ringSlots.get(id) ?? { inward: { x: 0, y: 1 }, nameWidth: 0 }
+      const isBeside = Math.abs(inward.x) > 0.5
+      const anchor = !isBeside ? 'middle' : inward.x > 0 ? 'end' : 'start'
+      const steep = Math.abs(inward.y)
+      const offset = isBeside ? radius + 5 + small * 0.5 * steep : (radius + 1 + small * 0.65) / steep
+      const text = singleLineSlot(position.x - inward.x * offset, position.y - inward.y * offset, anchor, width)
+      const rect = getTextSlotRect({ ...text, width: Math.min(width, nameWidth(sizes)) }, sizes)
+      const isClear =
+        !taken.some((other) => rectsOverlap(rect, other)) && !discs.some((disc) => distanceToRect(rect, disc) < radius)
+      if (width === 0 || !isClear) return [id, emptyNodeSlots(position)]
+      taken.push(rect)
+      return [id, { ...emptyNodeSlots(position), text }]
+    }),
+  )
+}

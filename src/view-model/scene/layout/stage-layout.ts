@@ -1,0 +1,131 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { PartitionPath } from '../../../core/engine/interventions.ts'
+import { layOutDrawnPartition } from './drawn-partition.ts'
+import type { CrackPath } from './crack-path.ts'
+import { getClientNameRect } from './node-extents.ts'
+import { distance, rectsOverlap, rectAround, type Point } from './geometry.ts'
+import { placeNodes, type NodePlacement } from './place-nodes.ts'
+import { splitStageIntoColumns, type LayoutNode } from './stage-columns.ts'
+import { placeRegionLabels, type RegionLabel } from './region-labels.ts'
+import type { RingSlot } from './ring-placement.ts'
+import { clipSlotsAtCracks, allocateNodeSlots, type NodeSlots, type PlacedNode } from './node-slots.ts'
+import { getMaxNodeRadius, type StageBox } from './stage-sizes.ts'
+import { layOutPartition, type SideArea } from './partition-layout.ts'
+
+/** The positions and sizes of all elements on a stage of a given size. */
+export interface StageLayout {
+  readonly box: StageBox
+  readonly sizes: NodePlacement['sizes']
+  readonly positions: ReadonlyMap<NodeId, Point>
+  readonly slots: ReadonlyMap<NodeId, NodeSlots>
+  readonly regionLabels: readonly RegionLabel[]
+  readonly areas: readonly SideArea[]
+  readonly cracks: readonly CrackPath[]
+  /** Defined only for a ring layout. */
+  readonly ringSlots: ReadonlyMap<NodeId, RingSlot> | undefined
+}
+
+const MIN_RADIUS = 7
+/** Default fraction of their radius to which discs may shrink to make space for their labels. */
+const MIN_RADIUS_FRACTION = 0.66
+
+/**
+ * Lays out servers in a circle with clients beside or below, or as the scenario specifies. The sides of a planned
+ * partition are separated from the start. Deterministic. For large clusters, see `ring-layout.ts`.
+ */
+export function layOutSmallCluster(
+  nodes: readonly LayoutNode[],
+  plannedSides: readonly (readonly NodeId[])[],
+  box: StageBox,
+): StageLayout {
+  const columns = splitStageIntoColumns(nodes, plannedSides, box)
+  const placeWith = (radius: number): NodePlacement => placeNodes(nodes, columns, box, radius)
+  const largest = getMaxNodeRadius(box, nodes.filter(({ client }) => !client).length)
+  const spacedRadius =
+    findLargestRadius((radius) => hasSpaceForMessages(placeWith(radius), nodes), MIN_RADIUS, largest) ?? MIN_RADIUS
+  const namedRadius =
+    findLargestRadius(
+      (radius) => hasSpaceForClientNames(placeWith(radius), nodes),
+      spacedRadius * MIN_RADIUS_FRACTION,
+      spacedRadius,
+    ) ?? spacedRadius
+  const minRadius = namedRadius * (box.minRadiusFraction ?? MIN_RADIUS_FRACTION)
+  const labeledRadius = findLargestRadius(
+    (radius) => hasSpaceForLabels(placeWith(radius), nodes, box),
+    minRadius,
+    namedRadius,
+  )
+  const { sizes, positions } = placeWith(labeledRadius ?? namedRadius * MIN_RADIUS_FRACTION)
+  const placed = toPlacedNodes(nodes, positions)
+  const slots = allocateNodeSlots(placed, box, sizes)
+  const regionLabels = placeRegionLabels(nodes, placed, slots, box, sizes)
+  return { box, sizes, positions, slots, regionLabels, areas: [], cracks: [], ringSlots: undefined }
+}
+
+/** Adds a partition to a layout without moving nodes. The crack follows `along` if that line separates the sides. */
+export function applyPartitionToLayout(
+  layout: StageLayout,
+  nodes: readonly LayoutNode[],
+  sides: readonly (readonly NodeId[])[],
+  along?: PartitionPath,
+): StageLayout {
+  const { positions, box, sizes } = layout
+  const placed = toPlacedNodes(nodes, positions)
+  const { areas, cracks } =
+    (along && layOutDrawnPartition(along, placed, sides, box, sizes)) ?? layOutPartition(placed, sides, box, sizes)
+  const slots = [...layout.slots].map(([id, nodeSlots]) => [id, clipSlotsAtCracks(nodeSlots, cracks, sizes)] as const)
+  return { ...layout, slots: new Map(slots), areas, cracks }
+}
+
+export const toPlacedNodes = (
+  nodes: readonly LayoutNode[],
+  positions: ReadonlyMap<NodeId, Point>,
+): readonly PlacedNode[] => nodes.map(({ id, client }) => ({ id, client, ...(positions.get(id) ?? { x: 0, y: 0 }) }))
+
+function findLargestRadius(fits: (radius: number) => boolean, min: number, max: number): number | undefined {
+  if (fits(max)) return max
+  if (!fits(min)) return undefined
+  let [low, high] = [min, max]
+  while (high - low > 0.5) {
+    const middle = (low + high) / 2
+    if (fits(middle)) low = middle
+    else high = middle
+  }
+  return low
+}
+
+function hasSpaceForMessages({ sizes, positions }: NodePlacement, nodes: readonly LayoutNode[]): boolean {
+  const halfSize = ({ client }: LayoutNode): number => (client ? sizes.client : sizes.radius)
+  return nodes.every((a, i) =>
+    nodes.slice(i + 1).every((b) => {
+      const [p, q] = [positions.get(a.id), positions.get(b.id)]
+      return !p || !q || distance(p, q) > (halfSize(a) + halfSize(b)) * 1.3
+    }),
+  )
+}
+
+const hasSpaceForClientNames = ({ sizes, positions }: NodePlacement, nodes: readonly LayoutNode[]): boolean =>
+  nodes.every(({ id, client }) => {
+    const position = positions.get(id)
+    if (!client || !position) return true
+    const name = getClientNameRect(position, sizes)
+    return nodes.every((other) => {
+      const otherPosition = positions.get(other.id)
+      const half = other.client ? sizes.client : sizes.radius
+      return other.id === id || !otherPosition || !rectsOverlap(name, rectAround(otherPosition, half, half))
+    })
+  })
+
+/** Returns true if each server has space for its cells and a line of text, and each client for text or a receipt. */
+function hasSpaceForLabels({ sizes, positions }: NodePlacement, nodes: readonly LayoutNode[], box: StageBox): boolean {
+  const slots = allocateNodeSlots(toPlacedNodes(nodes, positions), box, sizes)
+  return nodes.every(({ id, client }) => {
+    const nodeSlots = slots.get(id)
+    return (
+      nodeSlots !== undefined &&
+      (client
+        ? nodeSlots.text.lines > 0 || nodeSlots.receipt !== undefined
+        : nodeSlots.text.lines > 0 && nodeSlots.cells.width > 0)
+    )
+  })
+}

@@ -1,0 +1,110 @@
+/** The stage's size in pixels, and its font scale relative to a laptop (1.6 or more on a projector). */
+export interface StageBox {
+  readonly width: number
+  readonly height: number
+  readonly scale: number
+  /** The smallest font scale to fall back to if node names do not fit. */
+  readonly minScale?: number
+  /** The fraction of their radius to which nodes may shrink to make space for their labels. */
+  readonly minRadiusFraction?: number
+}
+
+/** The pixel sizes of stage elements, derived from the node radius and the font scale. */
+export interface StageSizes {
+  /** Radius of a server's disc. */
+  readonly radius: number
+  /** Half the side of a client's square. */
+  readonly client: number
+  /** Font size of a node's name in pixels. `label`, `small`, `pill` and `cell` are also font sizes. */
+  readonly name: number
+  readonly label: number
+  readonly small: number
+  readonly pill: number
+  /** Maximum width of a packet. */
+  readonly packet: number
+  readonly cell: number
+  readonly cellHeight: number
+  readonly gap: number
+  /** Scale factor for icons and strokes: 1 at the radius that they were designed for. */
+  readonly unit: number
+  /** True if there are so many nodes that details appear only on demand and messages are drawn as dots. */
+  readonly crowded: boolean
+}
+
+/** Estimates half of a packet's width and height from its text. The renderer measures the exact size. */
+export const estimatePacketHalfSize = (
+  label: string,
+  isRoutine: boolean,
+  { pill, packet, unit, crowded }: StageSizes,
+): { readonly x: number; readonly y: number } =>
+  isRoutine || crowded
+    ? { x: 5 * unit, y: 5 * unit }
+    : { x: Math.min(label.length * pill * 0.27 + 13 * unit, packet / 2), y: pill * 0.95 }
+
+export const getClientNameFontSize = ({ small }: StageSizes): number => small * 1.14
+
+/** The area of the stage on a laptop, excluding the toolbar. */
+const REFERENCE_AREA = 956 * 540
+/** Disc radius on a stage of `REFERENCE_AREA`, by maximum number of servers. */
+const RADII = [
+  { servers: 1, radius: 84 },
+  { servers: 2, radius: 72 },
+  { servers: 3, radius: 64 },
+  { servers: 5, radius: 52 },
+  { servers: 9, radius: 44 },
+  { servers: Infinity, radius: 30 },
+]
+/** The disc radius at which strokes, crowns and icons are drawn unscaled. */
+const UNIT_RADIUS = 58
+const MIN_UNIT = 0.45
+/** The smallest disc radius that fits a name such as `S42`, in multiples of the small font size. */
+const MIN_RADIUS_FOR_NAME_EM = 1.55
+/** Font size of labels on a laptop. Phones use `PHONE_FONT_PX`, the minimum. */
+export const LABEL_FONT_PX = 14
+const PHONE_FONT_PX = 13
+const PHONE_WIDTH = 500
+
+export const isPhone = ({ width }: StageBox): boolean => width < PHONE_WIDTH
+
+/** Returns true if the stage is at most slightly wider than tall, as on a phone in portrait orientation. */
+export const isPortrait = (box: StageBox): boolean => box.width < box.height * (isPhone(box) ? 1.4 : 1.3)
+
+/** Returns the largest disc radius for this stage size and server count, ignoring node positions. */
+export function getMaxNodeRadius({ width, height, scale }: StageBox, servers: number): number {
+  const sizeRatio = Math.sqrt((width * height) / REFERENCE_AREA)
+  const { radius } = RADII.find((entry) => servers <= entry.servers) ?? { radius: 0 }
+  return Math.min(
+    radius * Math.min(Math.max(sizeRatio, 0.6), Math.max(1.25, scale * 0.82)),
+    height * 0.155,
+    width * 0.13,
+  )
+}
+
+export function getStageSizes(radius: number, { width, scale }: StageBox): StageSizes {
+  const unit = radius / UNIT_RADIUS
+  const fontPx = (width < PHONE_WIDTH * scale ? PHONE_FONT_PX : LABEL_FONT_PX) * scale
+  return {
+    radius,
+    client: Math.max(30 * unit, 10),
+    name: Math.max(radius * 0.45, 17.5 * scale),
+    label: fontPx,
+    small: fontPx,
+    pill: fontPx,
+    packet: Math.max(width * 0.23, fontPx * 13),
+    cell: fontPx,
+    cellHeight: fontPx * 1.9,
+    gap: Math.max(4 * unit, 3),
+    unit,
+    crowded: false,
+  }
+}
+
+/** Returns the sizes for a ring of small discs. Crowns and icons shrink less than the discs, to stay legible. */
+export function getCrowdedSizes(radius: number, box: StageBox): StageSizes {
+  const unit = Math.max(radius / UNIT_RADIUS, MIN_UNIT * box.scale)
+  return { ...getStageSizes(unit * UNIT_RADIUS, box), radius, client: radius * 0.9, crowded: true }
+}
+
+/** Returns true if a server's name fits on its disc. Only the discs of a ring layout can be too small. */
+export const hasNameInside = ({ radius, small, crowded }: StageSizes): boolean =>
+  !crowded || radius >= small * MIN_RADIUS_FOR_NAME_EM

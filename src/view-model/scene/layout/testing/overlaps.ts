@@ -1,0 +1,77 @@
+import { getNodeRect, getClientNameRect } from '../node-extents.ts'
+import { distanceToRect, isRectWithin, rectsOverlap, rectAround, type Rect } from '../geometry.ts'
+import type { StageLayout } from '../stage-layout.ts'
+import type { LayoutNode } from '../stage-columns.ts'
+import { getCellSlotRect, getTextSlotRect } from '../node-slots.ts'
+
+/** Stage sizes on typical screens, excluding the toolbar. */
+export const testStages = {
+  laptop: { width: 956, height: 540, scale: 1 },
+  smallLaptop: { width: 796, height: 432, scale: 1 },
+  projector: { width: 1818, height: 668, scale: 27 / 14 },
+  phone: { width: 390, height: 352, scale: 1 },
+  tablet: { width: 768, height: 491, scale: 1 },
+  wall: { width: 3682, height: 1338, scale: 3.16 },
+}
+
+/** Returns the rectangles of all region labels and of all text, cell and receipt slots. */
+function getLabelRects({ slots, regionLabels, sizes }: StageLayout): readonly { label: string; rect: Rect }[] {
+  const names = regionLabels.map(({ name, rect }) => ({ label: `name of ${name}`, rect }))
+  const labels = [...slots].flatMap(([id, { cells, text, receipt }]) => [
+    ...(text.lines > 0 ? [{ label: `text of ${id}`, rect: getTextSlotRect(text, sizes) }] : []),
+    ...(cells.width > 0
+      ? [{ label: `cells of ${id}`, rect: { ...getCellSlotRect(cells, sizes), ...cells.stretch } }]
+      : []),
+    ...(receipt ? [{ label: `receipt of ${id}`, rect: receipt }] : []),
+  ])
+  return [...names, ...labels]
+}
+
+/** Describes every slot that overlaps something or leaves the stage when full. The renderer clips text to its slot. */
+export function findLayoutOverlaps(layout: StageLayout, nodes: readonly LayoutNode[]): readonly string[] {
+  const { box, sizes, positions } = layout
+  if (sizes.crowded) return findRingOverlaps(layout)
+  const bounds = { left: 0, top: 0, right: box.width, bottom: box.height }
+  const labels = getLabelRects(layout)
+  const bodies = nodes.map(({ id, client }) => ({ id, rect: getNodeRect({ client, ...positions.get(id)! }, sizes) }))
+  const discs = nodes.map(({ id, client }) => {
+    const half = client ? sizes.client : sizes.radius
+    return { id, rect: rectAround(positions.get(id)!, half, half) }
+  })
+  const covered = nodes
+    .filter(({ client }) => client)
+    .flatMap(({ id }) =>
+      discs
+        .filter((disc) => disc.id !== id && rectsOverlap(disc.rect, getClientNameRect(positions.get(id)!, sizes)))
+        .map((disc) => `${disc.id} on the name of ${id}`),
+    )
+  const overlaps = labels.flatMap(({ label, rect }, i) => [
+    ...(isRectWithin(rect, bounds) ? [] : [`${label} leaves the stage`]),
+    ...[...labels.slice(i + 1).map((other) => ({ id: other.label, rect: other.rect })), ...bodies]
+      .filter((other) => rectsOverlap(rect, other.rect))
+      .map(({ id }) => `${label} on ${id}`),
+  ])
+  return [...covered, ...overlaps]
+}
+
+/** Describes the overlaps in a ring layout, which shows only names, none wider than `S42`. */
+function findRingOverlaps({ box, sizes, positions, slots }: StageLayout): readonly string[] {
+  const { radius, small } = sizes
+  const bounds = { left: 0, top: 0, right: box.width, bottom: box.height }
+  const names = [...slots]
+    .filter(([, { text }]) => text.lines > 0)
+    .map(([id, { text }]) => ({
+      id,
+      rect: getTextSlotRect({ ...text, width: Math.min(text.width, small * 2) }, sizes),
+    }))
+  return names.flatMap(({ id, rect }, i) => [
+    ...(isRectWithin(rect, bounds) ? [] : [`name of ${id} leaves the stage`]),
+    ...names
+      .slice(i + 1)
+      .filter((other) => rectsOverlap(rect, other.rect))
+      .map((other) => `name of ${id} on name of ${other.id}`),
+    ...[...positions]
+      .filter(([, position]) => distanceToRect(rect, position) < radius - 0.01)
+      .map(([other]) => `name of ${id} on ${other}`),
+  ])
+}

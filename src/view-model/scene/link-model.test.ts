@@ -1,0 +1,158 @@
+import { describe, expect, test } from 'vitest'
+import type { World } from '../../core/engine/world.ts'
+import { buildLinkModels, getEffectivePartition, type LinkModel } from './link-model.ts'
+import { stubInFlightMessage, stubLink, stubNode, stubPlan, stubWorld } from './testing/world-builders.ts'
+
+const three = [stubNode('n1'), stubNode('n2'), stubNode('n3')]
+const names: Readonly<Record<string, string>> = { n1: 'S1', n2: 'S2', n3: 'S3', c1: 'Ana' }
+const getLink = (overrides: Partial<World>, key = 'n1|n2'): LinkModel | undefined => {
+  const world = stubWorld([...three, stubNode('c1'), stubNode('c2')], overrides)
+  return buildLinkModels(
+    world,
+    stubPlan(world),
+    (id) => names[id] ?? id,
+    () => ['n1'],
+  ).find((link) => link.key === key)
+}
+
+describe('drawn links', () => {
+  const keys = (world: World, topology?: readonly (readonly [string, string])[]) =>
+    buildLinkModels(
+      world,
+      stubPlan(world, topology),
+      (id) => id,
+      () => [],
+    ).map((link) => link.key)
+
+  test('links every pair of servers, and every client to every server', () => {
+    expect(keys(stubWorld([stubNode('n1'), stubNode('n2'), stubNode('c1'), stubNode('c2')]))).toEqual([
+      'n1|n2',
+      'c1|n1',
+      'c2|n1',
+      'c1|n2',
+      'c2|n2',
+    ])
+  })
+
+  test("draws only the links of the scenario's topology", () => {
+    expect(
+      keys(stubWorld(three), [
+        ['n1', 'n2'],
+        ['N2', 'N3'],
+      ]),
+    ).toEqual(['n1|n2', 'n2|n3'])
+  })
+
+  test('draws only links with faults in a large cluster', () => {
+    const many = Array.from({ length: 20 }, (_, i) => stubNode(`n${i + 1}`))
+    expect(keys(stubWorld(many))).toEqual([])
+    expect(keys(stubWorld(many, { links: [stubLink('n3', 'n9', { cut: true })] }))).toEqual(['n3|n9'])
+  })
+})
+
+test('severs links between partition sides, but not links to a node on no side', () => {
+  const sides = [['n1'], ['n2', 'n3']]
+  expect(getLink({ sides })).toMatchObject({ state: 'severed', title: 'Link S1 – S2, cut by the partition' })
+  expect(getLink({ sides }, 'n2|n3')?.state).toBe('whole')
+  expect(getLink({ sides }, 'c1|n1')?.state).toBe('whole')
+})
+
+test('dims quiet links with seven servers, but not with six', () => {
+  const unfadedKeys = (count: number, overrides: Partial<World> = {}) => {
+    const world = stubWorld(
+      Array.from({ length: count }, (_, i) => stubNode(`n${i + 1}`)),
+      overrides,
+    )
+    return buildLinkModels(
+      world,
+      stubPlan(world),
+      (id) => id,
+      () => [],
+    ).flatMap(({ key, isFaint }) => (isFaint ? [] : [key]))
+  }
+  expect(unfadedKeys(6)).toHaveLength(15)
+  expect(unfadedKeys(7)).toEqual([])
+  const activity = { inFlight: [stubInFlightMessage('n1', 'n2', 0, 10)], links: [stubLink('n3', 'n4', { cut: true })] }
+  expect(unfadedKeys(7, activity)).toEqual(['n1|n2', 'n3|n4'])
+})
+
+describe('getEffectivePartition with individually cut links', () => {
+  const cut = (a: string, b: string) => [stubLink(a, b, { cut: true }), stubLink(b, a, { cut: true, since: 7 })]
+  const sidesAfter = (links: World['links'], topology?: readonly (readonly [string, string])[]) => {
+    const world = stubWorld([...three, stubNode('c1')], { links })
+    return getEffectivePartition(world, stubPlan(world, topology)).sides
+  }
+
+  test('puts a client on the only side it reaches, and on no side if it reaches both', () => {
+    const isolated = [...cut('n1', 'n2'), ...cut('n1', 'n3')]
+    expect(sidesAfter(isolated)).toEqual([['n1'], ['n2', 'n3']])
+    expect(sidesAfter([...isolated, ...cut('c1', 'n1')])).toEqual([['n1'], ['n2', 'n3', 'c1']])
+    expect(getLink({ links: isolated })).toMatchObject({ state: 'severed' })
+  })
+
+  test('finds no partition with an indirect route, a one-way cut or a partial cut', () => {
+    expect(sidesAfter(cut('n1', 'n2'))).toEqual([])
+    expect(sidesAfter([...cut('n1', 'n2'), stubLink('n1', 'n3', { cut: true })])).toEqual([])
+    const partialCuts = cut('n1', 'n3').map((link) => ({ ...link, isPartialCut: true as const }))
+    expect(sidesAfter([...cut('n1', 'n2'), ...partialCuts])).toEqual([])
+  })
+
+  test('splits an existing side whose links are cut', () => {
+    const world = stubWorld(three, { sides: [['n1'], ['n2', 'n3']], links: cut('n2', 'n3') })
+    expect(getEffectivePartition(world, stubPlan(world)).sides).toEqual([['n1'], ['n2'], ['n3']])
+  })
+
+  test('ignores cuts between nodes that the topology does not link', () => {
+    const chain = [
+      ['n1', 'n2'],
+      ['c1', 'n1'],
+    ] as const
+    expect(sidesAfter(cut('n1', 'n3'), chain)).toEqual([])
+    expect(sidesAfter(cut('n1', 'n2'), chain)).toEqual([['n1', 'c1'], ['n2'], ['n3']])
+  })
+})
+
+test('labels a cut with its direction', () => {
+  const cut = { cut: true }
+  expect(getLink({ links: [stubLink('n1', 'n2', cut), stubLink('n2', 'n1', cut)] })).toMatchObject({
+    state: 'cut',
+    faultLabel: 'cut',
+  })
+  expect(getLink({ links: [stubLink('n1', 'n2', cut)] })).toMatchObject({ state: 'cutA', faultLabel: 'cut S1 → S2' })
+  expect(getLink({ links: [stubLink('n2', 'n1', cut)] })).toMatchObject({ state: 'cutB', faultLabel: 'cut S2 → S1' })
+})
+
+test('gives slow, lossy and bandwidth-limited links their own style and label', () => {
+  const both = (overrides: Parameters<typeof stubLink>[2]) => ({
+    links: [stubLink('n1', 'n2', overrides), stubLink('n2', 'n1', overrides)],
+  })
+  expect(getLink(both({ slowUs: 50_000 }))).toMatchObject({ lineStyle: 'slow', faultLabel: 'slow +50 ms' })
+  expect(getLink(both({ lossPct: 30 }))).toMatchObject({ lineStyle: 'lossy', faultLabel: '30 % lost' })
+  expect(getLink(both({ kbps: 64 }))).toMatchObject({ lineStyle: 'narrow', faultLabel: '64 kbit/s' })
+  expect(getLink(both({}))).toMatchObject({ lineStyle: 'plain', faultLabel: '' })
+  expect(getLink({ links: [stubLink('n1', 'n2', { slowUs: 5000, cut: true })] })?.faultLabel).toBe(
+    'cut S1 → S2 · slow +5 ms S1 → S2',
+  )
+})
+
+test('marks a client link idle unless it was used last, carries a message or has a fault', () => {
+  const idle = (overrides: Partial<World>) => getLink(overrides, 'c1|n2')?.idle
+  expect(getLink({}, 'c1|n1')?.idle).toBe(false)
+  expect(idle({})).toBe(true)
+  expect(idle({ inFlight: [stubInFlightMessage('n2', 'c1', 10, 20)] })).toBe(false)
+  expect(idle({ links: [stubLink('c1', 'n2', { cut: true })] })).toBe(false)
+  expect(getLink({}, 'n2|n3')?.idle).toBe(false)
+})
+
+test('draws a declared topology even if it has more than 66 links', () => {
+  const world = stubWorld(Array.from({ length: 128 }, (_, i) => stubNode(`n${i + 1}`)))
+  const tree = Array.from({ length: 127 }, (_, i) => [`n${i + 2}`, `n${Math.floor(i / 2) + 1}`] as const)
+  expect(
+    buildLinkModels(
+      world,
+      stubPlan(world, tree),
+      (id) => id,
+      () => [],
+    ),
+  ).toHaveLength(127)
+})

@@ -1,0 +1,238 @@
+import type { Micros, NodeId } from '../../core/engine/protocol.ts'
+import type { PartitionPath } from '../../core/engine/interventions.ts'
+import type { Plan } from '../../core/engine/plan.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { LinkView, NodeView, World } from '../../core/engine/world.ts'
+import { joinWithCommas, type NameLookup } from './display-names.ts'
+import { usesRingLayout } from './layout/ring-threshold.ts'
+import { formatDuration } from './format-duration.ts'
+import { strings } from './strings.ts'
+
+/** View model of the link between two nodes. Both directions are drawn as one line. */
+export interface LinkModel {
+  readonly key: string
+  readonly a: NodeId
+  readonly b: NodeId
+  /** True if either end of the link is a client. */
+  readonly client: boolean
+  /** True for a client link with no fault, no message in flight and no recent request. */
+  readonly idle: boolean
+  /** True if the link is dimmed because the graph is dense and the link has no traffic and no fault. */
+  readonly isFaint: boolean
+  /** `severed`: cut by a partition. `cut`: cut in both directions. `cutA`: only a → b is cut. `cutB`: only b → a. */
+  readonly state: 'whole' | 'severed' | 'cut' | 'cutA' | 'cutB'
+  readonly lineStyle: 'plain' | 'slow' | 'lossy' | 'narrow'
+  /** Short description of the link's faults, or an empty string. */
+  readonly faultLabel: string
+  readonly name: string
+  readonly title: string
+}
+
+export const withoutLinkFaults = (link: LinkModel): LinkModel => ({
+  ...link,
+  state: 'whole',
+  lineStyle: 'plain',
+  faultLabel: '',
+  title: link.name,
+})
+
+/** With more servers than this, quiet links are dimmed so that the active ones stand out. */
+const MAX_SERVERS_WITHOUT_FADING = 6
+/** The number of links in a full mesh of 12 nodes. Above it, only links with faults are drawn. */
+const MAX_DRAWN_LINKS = 66
+/** A declared topology is drawn up to this many links: four per node in the largest cluster. */
+const MAX_TOPOLOGY_LINKS = 512
+
+/**
+ * Builds the view models of the links to draw. `getLastContacted` returns the servers that a client last sent to.
+ * `hasNodeGroups` dims quiet links, so that the lines of the node groups stand out.
+ */
+export function buildLinkModels(
+  world: World,
+  plan: Plan,
+  nameOf: NameLookup,
+  getLastContacted: (client: NodeId) => readonly NodeId[],
+  hasNodeGroups = false,
+): readonly LinkModel[] {
+  const busy = new Set(world.inFlight.map(({ messageId }) => pairKey(messageId.from, messageId.to)))
+  for (const { state, client } of world.nodes) {
+    if (client) for (const server of getLastContacted(state.id)) busy.add(pairKey(state.id, server))
+  }
+  const partition = getEffectivePartition(world, plan)
+  const isMesh = hasNodeGroups || world.nodes.filter(({ client }) => !client).length > MAX_SERVERS_WITHOUT_FADING
+  const models = getCandidatePairs(world, plan).map(([a, b]) => {
+    const severed = arePartitioned(a.state.id, b.state.id, partition)
+    const model = buildLinkModel(a.state.id, b.state.id, a.client || b.client, severed, world, nameOf)
+    const isQuiet = model.faultLabel === '' && !busy.has(model.key)
+    return { ...model, idle: isQuiet && model.client, isFaint: isQuiet && isMesh }
+  })
+  const limit = getTopology(plan) ? MAX_TOPOLOGY_LINKS : MAX_DRAWN_LINKS
+  return models.length > limit ? models.filter((model) => model.faultLabel !== '') : models
+}
+
+type Pair = readonly [NodeView, NodeView]
+
+/** Returns the pairs of nodes whose link may be drawn. */
+function getCandidatePairs({ nodes, links }: World, plan: Plan): readonly Pair[] {
+  const allowed = getTopology(plan)
+  // In a large cluster, checking every pair takes longer than a frame, so consider only modified links.
+  const onlyModified = allowed === null && usesRingLayout(nodes.length)
+  const modified = onlyModified ? new Set(links.map(({ from, to }) => pairKey(from, to))) : undefined
+  if (modified?.size === 0) return []
+  return nodes.flatMap((a, i) =>
+    nodes.slice(i + 1).flatMap((b): readonly Pair[] => {
+      const key = pairKey(a.state.id, b.state.id)
+      if (modified && !modified.has(key)) return []
+      return (allowed ? allowed.has(key) : !a.client || !b.client) ? [[a, b]] : []
+    }),
+  )
+}
+
+/** A network partition, either explicit or the result of individually cut links. */
+export interface EffectivePartition {
+  /** Empty, or at least two sides. A node that is on no side can reach all of them. */
+  readonly sides: readonly (readonly NodeId[])[]
+  /** Start time, or `undefined` if there is no partition. */
+  readonly since: Micros | undefined
+  readonly along: PartitionPath | undefined
+}
+
+/** Returns the current partition, including one formed by cutting every link between two groups of servers. */
+export const getEffectivePartition = memoizeWeak((world: World, plan: Plan): EffectivePartition => {
+  const { sides, partitionedAt, partitionPath } = world
+  const explicit = { sides, since: partitionedAt, along: partitionPath }
+  const cuts = world.links.filter(
+    ({ from, to, cut, isPartialCut }) => cut && !isPartialCut && areLinked(from, to, plan),
+  )
+  const cutDirections = new Set(cuts.map(({ from, to }) => `${from}>${to}`))
+  const canReach = (a: NodeId, b: NodeId): boolean =>
+    areLinked(a, b, plan) &&
+    !arePartitioned(a, b, world) &&
+    !(cutDirections.has(`${a}>${b}`) && cutDirections.has(`${b}>${a}`))
+  const components = cuts.length > 0 ? findConnectedGroups(world.nodes, canReach) : []
+  // Groups that the topology never connected do not count as a partition.
+  const cutTimes = cuts
+    .filter(({ from, to }) => arePartitioned(from, to, { sides: components }))
+    .map(({ since }) => since)
+  return cutTimes.length > 0 && components.length > sides.length
+    ? { sides: components, since: Math.max(...cutTimes), along: undefined }
+    : explicit
+})
+
+/**
+ * Returns the connected components of the servers. A client joins a component if it reaches only that one, and forms
+ * its own if it reaches none.
+ */
+function findConnectedGroups(
+  nodes: readonly NodeView[],
+  canReach: (a: NodeId, b: NodeId) => boolean,
+): readonly (readonly NodeId[])[] {
+  const unvisited = new Set(nodes.flatMap(({ state, client }) => (client ? [] : state.id)))
+  const groups: NodeId[][] = []
+  for (const first of unvisited) {
+    const group = [first]
+    unvisited.delete(first)
+    for (const id of group) {
+      for (const other of unvisited) {
+        if (!canReach(id, other)) continue
+        group.push(other)
+        unvisited.delete(other)
+      }
+    }
+    groups.push(group)
+  }
+  for (const { state, client } of nodes) {
+    if (!client) continue
+    const reachable = groups.filter((group) => group.some((id) => canReach(state.id, id)))
+    if (reachable.length === 0) groups.push([state.id])
+    else if (reachable.length === 1) reachable[0]?.push(state.id)
+  }
+  return groups
+}
+
+/** Returns a key for a pair of nodes that is the same in either order. */
+export const pairKey = (a: NodeId, b: NodeId): string => (a < b ? `${a}|${b}` : `${b}|${a}`)
+
+/** Returns true if `a` and `b` are on different sides of the partition, and false if either is on no side. */
+export function arePartitioned(a: NodeId, b: NodeId, { sides }: Pick<World, 'sides'>): boolean {
+  const [p = -1, q = -1] = [a, b].map((id) => sides.findIndex((side) => side.includes(id)))
+  return p >= 0 && q >= 0 && p !== q
+}
+
+/** Returns true if a partition or a cut link currently blocks messages from `from` to `to`. */
+export const isLinkBlocked = (from: NodeId, to: NodeId, world: World): boolean =>
+  arePartitioned(from, to, world) || world.links.some((link) => link.cut && link.from === from && link.to === to)
+
+/** Returns true if the scenario's topology has a link between `a` and `b`. */
+export const areLinked = (a: NodeId, b: NodeId, plan: Plan): boolean => getTopology(plan)?.has(pairKey(a, b)) ?? true
+
+/** Returns true if the scenario's topology has at least one link, whether or not it is drawn. */
+export const hasLinks = (plan: Plan): boolean => plan.nodes.length > 1 && getTopology(plan)?.size !== 0
+
+const getTopology = memoizeWeak(({ scenario, nodes }: Plan): ReadonlySet<string> | null => {
+  const ids = new Map(nodes.map(({ id }) => [id.toLowerCase(), id]))
+  const resolveId = (id: string): NodeId => ids.get(id.toLowerCase()) ?? id
+  const pairs = scenario.network?.topology
+  return pairs ? new Set(pairs.map(([a, b]) => pairKey(resolveId(a), resolveId(b)))) : null
+})
+
+function buildLinkModel(
+  a: NodeId,
+  b: NodeId,
+  client: boolean,
+  severed: boolean,
+  world: World,
+  nameOf: NameLookup,
+): Omit<LinkModel, 'idle' | 'isFaint'> {
+  const find = (from: NodeId, to: NodeId) => world.links.find((link) => link.from === from && link.to === to)
+  const [ab, ba] = [find(a, b), find(b, a)]
+  const name = strings.link({ a: nameOf(a), b: nameOf(b) })
+  const faultLabel = describeLinkFaults(ab, ba, [nameOf(a), nameOf(b)])
+  return {
+    key: pairKey(a, b),
+    a,
+    b,
+    client,
+    state: severed ? 'severed' : ab?.cut ? (ba?.cut ? 'cut' : 'cutA') : ba?.cut ? 'cutB' : 'whole',
+    lineStyle: getLineStyle(ab, ba),
+    faultLabel,
+    name,
+    title: severed
+      ? strings.severedLink({ link: name })
+      : faultLabel === ''
+        ? name
+        : joinWithCommas([name, faultLabel]),
+  }
+}
+
+function getLineStyle(...directions: readonly (LinkView | undefined)[]): LinkModel['lineStyle'] {
+  if (directions.some((link) => link !== undefined && link.lossPct > 0)) return 'lossy'
+  if (directions.some((link) => link !== undefined && link.slowUs > 0)) return 'slow'
+  return directions.some((link) => link?.kbps !== undefined) ? 'narrow' : 'plain'
+}
+
+function describeLinkFaults(
+  ab: LinkView | undefined,
+  ba: LinkView | undefined,
+  [a, b]: readonly [a: string, b: string],
+): string {
+  const formatters: Readonly<
+    Record<Exclude<keyof LinkView, 'from' | 'to' | 'since' | 'isPartialCut'>, (link: LinkView) => string>
+  > = {
+    cut: (link) => (link.cut ? strings.isCut() : ''),
+    slowUs: (link) => (link.slowUs > 0 ? strings.slowBy({ time: formatDuration(link.slowUs) }) : ''),
+    lossPct: (link) => (link.lossPct > 0 ? strings.lossRate({ share: strings.percent({ number: link.lossPct }) }) : ''),
+    kbps: (link) => (link.kbps === undefined ? '' : strings.bandwidth({ number: link.kbps })),
+  }
+  return Object.values(formatters)
+    .map((format) => {
+      const [forward, backward] = [ab ? format(ab) : '', ba ? format(ba) : '']
+      if (forward === backward) return forward
+      return joinWithCommas([
+        ...(forward === '' ? [] : [strings.oneWay({ what: forward, from: a, to: b })]),
+        ...(backward === '' ? [] : [strings.oneWay({ what: backward, from: b, to: a })]),
+      ])
+    })
+    .filter((text) => text !== '')
+    .join(' · ')
+}

@@ -1,0 +1,146 @@
+import { describe, expect, test } from 'vitest'
+import type { View } from '../../core/engine/protocol.ts'
+import type { NodeView } from '../../core/engine/world.ts'
+import { formatNodeClock, buildNodeModels, getTimerFractionLeft } from './node-model.ts'
+import { withNodeStatus, leaderView, stubNode, stubProtocol, stubWorld } from './testing/world-builders.ts'
+
+const modelsOf = (...nodes: NodeView[]) =>
+  buildNodeModels(stubWorld(nodes), stubProtocol, (id) => id.toUpperCase(), new Map())
+const modelOf = (protocolView: Partial<View>, view: Partial<NodeView> = {}) =>
+  modelsOf(stubNode('n1', protocolView, view))[0]!
+
+describe('stale leaders', () => {
+  test('marks a leader as stale and names the leader with the higher epoch', () => {
+    const [old, current] = modelsOf(stubNode('n1', leaderView(3)), stubNode('n2', leaderView(4)))
+    expect(old).toMatchObject({ stale: true, faultLabel: 'N2 has taken over' })
+    expect(current).toMatchObject({ stale: false, faultLabel: '' })
+  })
+
+  test('ignores another leader that is down or has a lower epoch', () => {
+    expect(
+      modelsOf(stubNode('n1', leaderView(3)), withNodeStatus(stubNode('n2', leaderView(4)), 'down'))[0]?.stale,
+    ).toBe(false)
+    expect(modelsOf(stubNode('n1', leaderView(3)), stubNode('n2', leaderView(2)))[0]?.stale).toBe(false)
+  })
+
+  test('marks a paused leader as stale, but not a crashed one', () => {
+    expect(
+      modelsOf(withNodeStatus(stubNode('n1', leaderView(3)), 'paused'), stubNode('n2', leaderView(4)))[0]?.stale,
+    ).toBe(true)
+    expect(
+      modelsOf(withNodeStatus(stubNode('n1', leaderView(3)), 'down'), stubNode('n2', leaderView(4)))[0]?.stale,
+    ).toBe(false)
+  })
+})
+
+test('labels a node with its role, or with its status if it is down or paused', () => {
+  expect(modelOf(leaderView(3))).toMatchObject({ label: 'leader', term: '' })
+  const down = modelsOf(withNodeStatus(stubNode('n1', { ...leaderView(3), badge: '2/3' }), 'down'))[0]
+  expect(down).toMatchObject({ label: 'down', kind: 'other', badge: '', timer: undefined })
+  const paused = modelsOf(withNodeStatus(stubNode('n1', leaderView(3), { deferredCount: 4 }), 'paused'))[0]
+  expect(paused).toMatchObject({ label: 'paused', kind: 'leader', faultLabel: '4 waiting' })
+})
+
+test("lists a node's faults in its label and title", () => {
+  const { faultLabel, title } = modelOf({}, { slowUs: 30_000, diskFull: true, noFsync: true })
+  expect(faultLabel).toBe('slow +30 ms · disk full · disk not synced')
+  expect(title).toBe('N1, follower T1, slow +30 ms · disk full · disk not synced')
+})
+
+test.each(['down', 'paused'] as const)('does not show slowness on a node that is %s', (up) => {
+  const [model] = modelsOf(withNodeStatus(stubNode('n1', leaderView(3), { slowUs: 30_000 }), up))
+  expect(model?.faultLabel).toBe('')
+})
+
+describe('unsaved state', () => {
+  const title = (disk: unknown, memory: unknown) => {
+    const plain = stubNode('n1')
+    const state = { ...plain.state, context: { ...(plain.state.context as object), disk: memory } }
+    return modelsOf({ ...plain, disk, state })[0]?.title
+  }
+
+  test('is reported if memory and disk differ', () => {
+    expect(title({ term: 3 }, { term: 4 })).toContain('not all of it is on disk')
+    expect(title({ term: 4 }, { term: 4 })).not.toContain('disk')
+  })
+
+  test('is not reported before the first write', () => {
+    expect(title(undefined, { term: 0 })).not.toContain('disk')
+  })
+
+  test('is not reported for a role without a disk', () => {
+    expect(title(undefined, undefined)).not.toContain('disk')
+  })
+})
+
+describe('getTimerFractionLeft', () => {
+  const timers = [{ name: 'election', startedAt: 100_000, dueAt: 300_000 }]
+
+  test('goes from 1 to 0 while the timer runs', () => {
+    const running = modelOf({}, { timers })
+    expect([100_000, 150_000, 300_000, 400_000].map((at) => getTimerFractionLeft(running, at, 0))).toEqual([
+      1, 0.75, 0, 0,
+    ])
+  })
+
+  test('is frozen while the node is paused', () => {
+    const [paused] = modelsOf(withNodeStatus(stubNode('n1', {}, { timers }), 'paused'))
+    expect(getTimerFractionLeft(paused!, 250_000, 150_000)).toBe(0.75)
+  })
+
+  test('is undefined without a timer', () => {
+    expect(getTimerFractionLeft(modelOf({}), 0, 0)).toBeUndefined()
+  })
+})
+
+describe('formatNodeClock', () => {
+  const clock = (offset: number, driftPpm = 0) => ({ wall: 4_000_000 + offset, mono: 0, offset, driftPpm })
+  const textAt = (at: number, view: Partial<NodeView>) =>
+    formatNodeClock(
+      buildNodeModels(
+        stubWorld([stubNode('n1', {}, view)], { at: 4_000_000 }),
+        stubProtocol,
+        (id) => id,
+        new Map(),
+      )[0]!,
+      at,
+      { pace: 1000, protocol: stubProtocol },
+    )
+
+  test('shows the clock and its offset only if it differs from simulation time', () => {
+    expect(textAt(4_000_000, { clock: clock(0) })).toBe('')
+    expect(textAt(4_210_000, { clock: clock(50_000) })).toBe('4.26 s +50 ms')
+    expect(textAt(4_000_000, { clock: clock(-5_000_000) })).toBe('-1.00 s −5 s')
+  })
+
+  test('applies drift between two events', () => {
+    expect(textAt(5_000_000, { clock: clock(0, 10_000) })).toBe('5.01 s +10 ms')
+  })
+})
+
+test('names at-risk writes that are not the newest, and accounts for other replicas', () => {
+  const items = ['x = 1', 'x = 2', 'y = 3'].map((text) => ({ text, op: text, state: 'sure' }))
+  const collection = { is: 'place', key: 'log', as: 'row', name: 'Log', items }
+  const withLog = { ...stubProtocol, visuals: () => [collection] } as unknown as typeof stubProtocol
+  const warningFor = (...atRisk: readonly string[]) => {
+    const risks = new Map(atRisk.map((op) => [op, 'atRisk' as const]))
+    return buildNodeModels(stubWorld([stubNode('n1')]), withLog, (id) => id, risks)[0]?.storageWarning
+  }
+  expect([warningFor(), warningFor('y = 3'), warningFor('x = 2')]).toEqual(['', 'only here', 'only here: x = 2'])
+
+  const withDownReplica = buildNodeModels(
+    stubWorld([stubNode('n1'), withNodeStatus(stubNode('n2'), 'down')]),
+    withLog,
+    (id) => id,
+    new Map([['y = 3', 'atRisk']]),
+  )
+  expect(withDownReplica.map(({ storageWarning }) => storageWarning)).toEqual(['copies are down', ''])
+
+  const withRunningReplica = buildNodeModels(
+    stubWorld([stubNode('n1'), stubNode('n2')]),
+    withLog,
+    (id) => id,
+    new Map([['y = 3', 'atRisk']]),
+  )
+  expect(withRunningReplica.map(({ storageWarning }) => storageWarning)).toEqual(['', ''])
+})

@@ -1,0 +1,364 @@
+import type { View, Micros, NodeId, NodeState, Protocol } from '../../core/engine/protocol.ts'
+import type { Visual, Collection } from '../../core/engine/visuals.ts'
+import { toggleFaultKinds, type ToggleFaultKind } from '../../core/engine/interventions.ts'
+import { getHighestEpochLeader } from '../../core/engine/latest-leader.ts'
+import type { StageOptions } from '../../core/engine/scenario.ts'
+import type { NodeView, TimerView, World } from '../../core/engine/world.ts'
+import { translate } from '../../lib/i18n.ts'
+import { getNodeView, getVisuals, getCollections } from './protocol-view-cache.ts'
+import { toggleFaultStrings } from './fault-strings.ts'
+import { buildCollectionModels, type ItemGroup, type CollectionModel, type WriteRisks } from './node-storage.ts'
+import { joinWithCommas, formatTime, type NameLookup, type TimeFormatContext } from './display-names.ts'
+import { formatDuration, formatTimeOffset } from './format-duration.ts'
+import { strings } from './strings.ts'
+
+/** View model of a node. Valid until the next simulation step. */
+export interface NodeModel {
+  readonly id: NodeId
+  readonly name: string
+  readonly client: boolean
+  readonly up: NodeState['up']
+  readonly kind: View['kind']
+  /** True for a leader that does not know that a leader with a higher epoch exists. */
+  readonly stale: boolean
+  /** The node's role (`leader`, `backup`), or its status if it is down or paused. */
+  readonly label: string
+  /** Label such as `term 4`. Empty if all running nodes are in the same term. */
+  readonly term: string
+  readonly badge: string
+  readonly isBadgeError: boolean
+  readonly store: readonly CollectionModel[]
+  /** True if the first row may wrap onto more lines. */
+  readonly wraps?: true
+  /** Warning about stored writes that are at risk or lost, or an empty string. */
+  readonly storageWarning: string
+  /** Short description of the node's faults, or an empty string. */
+  readonly faultLabel: string
+  readonly timer: TimerView | undefined
+  /** A timer that the protocol asks to show, such as a lease, with its label. */
+  readonly countdown: { readonly text: string; readonly timer: TimerView } | undefined
+  /** The node's clock. Set if it differs from simulation time, or if the scenario shows all servers' clocks. */
+  readonly clock: { readonly wall: Micros; readonly at: Micros; readonly driftPpm: number } | undefined
+  /** Description for screen readers. */
+  readonly title: string
+}
+
+const STATIC_KEYS = [
+  'id',
+  'name',
+  'up',
+  'kind',
+  'stale',
+  'label',
+  'term',
+  'badge',
+  'isBadgeError',
+  'store',
+  'storageWarning',
+  'faultLabel',
+  'title',
+] as const
+
+/** Returns true if two models differ at most in timers and clock values, as most do between steps. */
+export const isSameNodeModel = (a: NodeModel, b: NodeModel | undefined): boolean =>
+  b !== undefined &&
+  (a === b || ((a.clock === undefined) === (b.clock === undefined) && STATIC_KEYS.every((key) => a[key] === b[key])))
+
+export function buildNodeModels(
+  world: World,
+  protocol: Protocol,
+  nameOf: NameLookup,
+  risks: WriteRisks,
+  options: StageOptions = {},
+): readonly NodeModel[] {
+  const leader = findLatestLeader(world, protocol)
+  const epochs = new Set(
+    world.nodes.flatMap(({ state }) => (state.up === 'down' ? [] : (getNodeView(protocol, state).epoch ?? []))),
+  )
+  const stores = new Map(
+    world.nodes.map((view) => [view, getStoreModels(getCollections(protocol, view.state), risks, nameOf)]),
+  )
+  const atRiskOn = (isDown: boolean): readonly string[] =>
+    world.nodes
+      .filter(({ state }) => (state.up === 'down') === isDown)
+      .flatMap((view) => [...new Set(getAtRiskOps(stores.get(view) ?? []))])
+  const onRunningNodes = atRiskOn(false)
+  const onDisks = new Set(atRiskOn(true))
+  const shared = new Set(onRunningNodes.filter((op, i) => onRunningNodes.indexOf(op) < i))
+  const context = { leader, showsTerms: epochs.size > 1, at: world.at, nameOf, onDisks, shared, options }
+  return world.nodes.map((view) =>
+    buildNodeModel(
+      view,
+      getNodeView(protocol, view.state),
+      stores.get(view) ?? [],
+      findCountdown(getVisuals(protocol, view.state), view),
+      context,
+    ),
+  )
+}
+
+/** Returns a model that shows only the node's name, for a node whose state is hidden from the viewer. */
+export const toSilentNodeModel = ({ id, name, client }: NodeModel, label = strings.silent()): NodeModel => ({
+  id,
+  name,
+  client,
+  up: 'up',
+  kind: client ? 'client' : 'other',
+  stale: false,
+  label,
+  term: '',
+  badge: '',
+  isBadgeError: false,
+  store: [],
+  storageWarning: '',
+  faultLabel: '',
+  timer: undefined,
+  countdown: undefined,
+  clock: undefined,
+  title: joinWithCommas([name, label]),
+})
+
+type Leader = Pick<View, 'epoch'> & { readonly id: NodeId }
+
+function findLatestLeader({ nodes }: World, protocol: Protocol): Leader | undefined {
+  const running = nodes.filter(({ state }) => state.up !== 'down')
+  const views = running.map(({ state }) => ({ id: state.id, ...getNodeView(protocol, state) }))
+  return getHighestEpochLeader(views.filter(({ kind }) => kind === 'leader'))
+}
+
+/** Matches the epoch at the end of a role label, such as `T4` or `E1?`. */
+const EPOCH_SUFFIX = / ([A-Z])\d+(\??)$/
+
+/** Formats a role label in lower case without its epoch: `LEADER T4` → `leader`. */
+export const formatRole = ({ label, epoch }: Pick<View, 'label' | 'epoch'>): string =>
+  (epoch === undefined ? translate(label) : translate(label).replace(EPOCH_SUFFIX, '$2')).replaceAll(
+    /\b[A-Z]{2,}\b/g,
+    (word) => word.toLowerCase(),
+  )
+
+/** Returns the scenario's own name for a role, or the role itself. */
+export const getRoleAlias = ({ roles = {} }: StageOptions, role: string): string =>
+  (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? role
+
+/** Values computed once per step and shared by all node models. */
+interface SharedContext {
+  readonly leader: Leader | undefined
+  readonly showsTerms: boolean
+  readonly at: Micros
+  readonly nameOf: NameLookup
+  /** At-risk operations stored on servers that are down. */
+  readonly onDisks: ReadonlySet<string>
+  /** Operations marked at risk although several running servers store them. During playback, risks lag behind. */
+  readonly shared: ReadonlySet<string>
+  readonly options: StageOptions
+}
+
+function buildNodeModel(
+  view: NodeView,
+  protocolView: View,
+  store: readonly CollectionModel[],
+  countdown: NodeModel['countdown'],
+  { leader, showsTerms, at, nameOf, onDisks, shared, options }: SharedContext,
+): NodeModel {
+  const { state, client, timers, clock } = view
+  const isDown = state.up === 'down'
+  const stale =
+    !isDown &&
+    protocolView.kind === 'leader' &&
+    protocolView.epoch !== undefined &&
+    leader?.epoch !== undefined &&
+    leader.epoch > protocolView.epoch
+  const label = formatNodeStatus(state.up) || (client ? '' : getRoleAlias(options, formatRole(protocolView)))
+  const showsTerm =
+    showsTerms && !isDown && protocolView.epoch !== undefined && EPOCH_SUFFIX.exec(protocolView.label)?.[1] === 'T'
+  const term = showsTerm ? strings.term({ number: protocolView.epoch ?? 0 }) : ''
+  // A node that has not written anything has no unsaved data.
+  const hasWritten = view.disk !== undefined || view.noFsync
+  const unsaved = !isDown && hasWritten && !isSaved(state, view.disk)
+  const faultLabel = [
+    ...(stale ? [strings.stale({ leader: nameOf(leader.id) })] : []),
+    ...describeNodeFaults(view),
+  ].join(' · ')
+  const parts = [
+    label || formatRole(protocolView),
+    term,
+    protocolView.badge ?? '',
+    faultLabel,
+    unsaved ? strings.unsaved() : '',
+  ]
+  const name = nameOf(state.id)
+  return {
+    id: state.id,
+    name,
+    client,
+    up: state.up,
+    kind: isDown ? 'other' : client ? 'client' : protocolView.kind,
+    stale,
+    label,
+    term,
+    badge: isDown ? '' : (protocolView.badge ?? ''),
+    isBadgeError: protocolView.isBadgeError ?? false,
+    store,
+    ...(options.wraps && { wraps: true }),
+    storageWarning: isDown ? '' : getStorageWarning(store, onDisks, shared),
+    faultLabel,
+    timer: isDown ? undefined : timers.find((timer) => timer !== countdown?.timer),
+    countdown,
+    clock:
+      clock.offset === 0 && clock.driftPpm === 0 && (client || !options.clocks)
+        ? undefined
+        : { wall: clock.wall, at, driftPpm: clock.driftPpm },
+    title: joinWithCommas([name, ...parts.filter((part) => part !== '')]),
+  }
+}
+
+/** Returns the first of the protocol's countdowns whose timer is running. */
+function findCountdown(visuals: readonly Visual[], { state, timers }: NodeView): NodeModel['countdown'] {
+  for (const visual of state.up === 'down' ? [] : visuals) {
+    const timer = visual.is === 'dial' ? timers.find(({ name }) => name === visual.timer) : undefined
+    if (visual.is === 'dial' && timer) return { text: translate(visual.text), timer }
+  }
+  return undefined
+}
+
+/** Returns `down` or `paused`, or an empty string for a running node. */
+export function formatNodeStatus(up: NodeState['up']): string {
+  if (up === 'up') return ''
+  return up === 'down' ? strings.down() : strings.paused()
+}
+
+type FaultFormatter = (view: NodeView) => string
+
+/** A formatter for each node fault. Each returns an empty string if its fault is not active. */
+const faultFormatters: Readonly<
+  Record<Exclude<keyof NodeView, 'state' | 'client' | 'clock' | 'timers' | 'disk' | 'inbox'>, FaultFormatter>
+> = {
+  // Slowness has no effect while a node is down or paused.
+  slowUs: ({ state, slowUs }) =>
+    slowUs > 0 && state.up === 'up' ? strings.slowBy({ time: formatDuration(slowUs) }) : '',
+  ...(Object.fromEntries(
+    toggleFaultKinds.map((kind): [string, FaultFormatter] => [
+      kind,
+      (view) => (view[kind] ? toggleFaultStrings[kind].state() : ''),
+    ]),
+  ) as Record<ToggleFaultKind, FaultFormatter>),
+  waiting: ({ state, deferredCount }) =>
+    state.up === 'paused' && deferredCount > 0 ? strings.waiting({ count: deferredCount }) : '',
+}
+
+/** Returns a short label for each active fault of a node, such as "slow" or "disk full". */
+export const describeNodeFaults = (view: NodeView): readonly string[] =>
+  Object.values(faultFormatters)
+    .map((format) => format(view))
+    .filter((text) => text !== '')
+
+const getAtRiskOps = (store: readonly CollectionModel[]): readonly string[] =>
+  store.flatMap(({ groups }) => groups.flatMap(({ state, ops }) => (state === 'risk' ? ops : [])))
+
+/** Returns the warning shown below the newest item. A warning about older items names them. */
+function getStorageWarning(
+  store: readonly CollectionModel[],
+  onDisks: ReadonlySet<string>,
+  shared: ReadonlySet<string>,
+): string {
+  const describe = (
+    wanted: ItemGroup['state'],
+    generic: () => string,
+    specific: (values: { readonly what: string }) => string,
+    collections = store,
+  ): string => {
+    const collection = collections.find(({ groups }) => groups.some(({ state }) => state === wanted))
+    if (!collection) return ''
+    const matching = collection.groups.filter(({ state }) => state === wanted)
+    return collection.groups.at(-1)?.state === wanted
+      ? generic()
+      : specific({ what: joinWithCommas(matching.map(({ text }) => text)) })
+  }
+  // A box already labels its lost items.
+  const rows = store.filter(({ as }) => as === 'row')
+  const atRiskOps = getAtRiskOps(store)
+  const atRisk = atRiskOps.some((op) => onDisks.has(op))
+    ? describe('risk', strings.copiesDown, strings.copiesDownOf)
+    : atRiskOps.some((op) => shared.has(op))
+      ? ''
+      : describe('risk', strings.onlyCopy, strings.onlyCopyOf)
+  return atRisk || describe('lost', strings.lostWrite, strings.lostWriteOf, rows)
+}
+
+interface StoreCacheEntry {
+  readonly risks: WriteRisks
+  readonly collections: readonly CollectionModel[]
+}
+const storeCache = new WeakMap<readonly Collection[], StoreCacheEntry>()
+
+function getStoreModels(
+  rawCollections: readonly Collection[],
+  risks: WriteRisks,
+  nameOf: NameLookup,
+): readonly CollectionModel[] {
+  const cached = storeCache.get(rawCollections)
+  if (cached?.risks === risks) return cached.collections
+  const built = buildCollectionModels(rawCollections, risks, nameOf)
+  const collections =
+    cached !== undefined && JSON.stringify(cached.collections) === JSON.stringify(built) ? cached.collections : built
+  storeCache.set(rawCollections, { risks, collections })
+  return collections
+}
+
+const savedCache = new WeakMap<NodeState, { readonly disk: unknown; readonly same: boolean }>()
+
+/** Returns true if the node's durable state matches its disk. Always true for roles without a disk. */
+function isSaved(state: NodeState, disk: unknown): boolean {
+  const memory = (state.context as { readonly disk?: unknown } | null)?.disk
+  if (memory === undefined || memory === disk) return true
+  const cached = savedCache.get(state)
+  if (cached && cached.disk === disk) return cached.same
+  const same = JSON.stringify(memory) === JSON.stringify(disk)
+  savedCache.set(state, { disk, same })
+  return same
+}
+
+/** Returns the remaining fraction of the node's next timer, from 1 to 0. A paused node's timer is frozen. */
+export function getTimerFractionLeft({ timer, up }: NodeModel, at: Micros, stepAt: Micros): number | undefined {
+  if (!timer || timer.dueAt <= timer.startedAt) return undefined
+  return fractionLeft(timer, up === 'paused' ? stepAt : at)
+}
+
+const fractionLeft = ({ startedAt, dueAt }: TimerView, now: Micros): number =>
+  Math.min(1, Math.max(0, (dueAt - now) / Math.max(1, dueAt - startedAt)))
+
+/** Returns the node's countdown at time `at`: its label and its remaining fraction, from 1 to 0. */
+export function getCountdownAt({ countdown, up }: NodeModel, at: Micros, stepAt: Micros): CountdownModel | undefined {
+  if (!countdown) return undefined
+  const now = up === 'paused' ? stepAt : at
+  const time = formatDuration(Math.max(0, countdown.timer.dueAt - now))
+  return {
+    fractionLeft: fractionLeft(countdown.timer, now),
+    text: joinWithCommas([countdown.text, strings.left({ time })]),
+  }
+}
+
+export interface CountdownModel {
+  readonly fractionLeft: number
+  readonly text: string
+}
+
+function getWallClockAt({ wall, at: since, driftPpm }: NonNullable<NodeModel['clock']>, at: Micros): Micros {
+  const elapsed = at - since
+  return wall + elapsed + Math.floor((elapsed * driftPpm) / 1_000_000)
+}
+
+/** Formats the node's clock reading and its offset from simulation time: `4.26 s +50 ms`. */
+export function formatNodeClock({ clock }: NodeModel, at: Micros, context: TimeFormatContext): string {
+  if (!clock) return ''
+  const wall = getWallClockAt(clock, at)
+  return `${formatTime(wall, context)} ${formatTimeOffset(wall - at, context.protocol)}`
+}
+
+/** Describes the node's clock as `clock 50 ms fast` or `clock is right`, for stages shown without a timeline. */
+export function describeClockSkew({ clock }: NodeModel, at: Micros, { protocol }: TimeFormatContext): string {
+  if (!clock) return ''
+  const skew = getWallClockAt(clock, at) - at
+  if (skew === 0) return strings.clockCorrect()
+  return (skew > 0 ? strings.clockFast : strings.clockSlow)({ time: formatDuration(skew, protocol) })
+}

@@ -1,0 +1,94 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import type { UndeliveredMarker } from './undelivered-markers.ts'
+import { placePacketLabels, placeUndeliveredMarkers, type LabeledPacket } from './packet-labels.ts'
+import { placeNodeCaption } from './layout/node-captions.ts'
+import { rectAround } from './layout/geometry.ts'
+import { discOccupancy, overlapsOccupancy, type Occupancy } from './layout/occupancy.ts'
+import { getStageSizes } from './layout/stage-sizes.ts'
+import { testStages } from './layout/testing/overlaps.ts'
+import { routeConflictLine } from './layout/conflict-line.ts'
+import type { ScenePacket } from './scene.ts'
+
+const [laptop, phone] = [testStages.laptop, testStages.phone].map((box) => ({
+  box,
+  sizes: getStageSizes(58, box),
+})) as [StageMetrics, StageMetrics]
+type StageMetrics = Parameters<typeof placePacketLabels>[2]
+const measure = (text: string, px: number) => (text.length * px) / 2
+
+const packet = (x: number, y: number, text = 'Append x = 7, term 4', routine = false) =>
+  ({ x, y, model: { text, routine }, path: { start: { x: 50, y }, end: { x: 750, y } } }) as ScenePacket
+const formOf = ({ text, labelOffset }: LabeledPacket) => (text === '' ? 'dot' : labelOffset ? 'beside' : 'pill')
+const cell = rectAround({ x: 100, y: 200 }, 30, 13)
+
+test('draws a pill in free space, and a dot near an obstacle, labeled only when paused', () => {
+  const formAt = (x: number, isPaused: boolean) =>
+    placePacketLabels([packet(x, 200)], [cell], laptop, measure, isPaused).map(formOf)
+  expect([formAt(400, false), formAt(150, false), formAt(150, true)]).toEqual([['pill'], ['dot'], ['beside']])
+})
+
+test('labels one packet on a phone, preferring a non-routine one', () => {
+  const packets = [packet(200, 50, 'heartbeat', true), packet(200, 150), packet(200, 250)]
+  expect(placePacketLabels(packets, [], phone, measure, true).map(formOf)).toEqual(['dot', 'pill', 'dot'])
+  expect(placePacketLabels(packets, [], laptop, measure, true).map(formOf)).toEqual(['beside', 'pill', 'pill'])
+})
+
+test('never lets packet labels overlap an obstacle or each other', () => {
+  const point = fc.record({ x: fc.integer({ min: 0, max: 500 }), y: fc.integer({ min: 0, max: 300 }) })
+  fc.assert(
+    fc.property(fc.array(point), fc.array(point), fc.boolean(), (positions, discs, isPaused) => {
+      const fixed = discs.map((center) => discOccupancy(center, 30))
+      const occupied = [...fixed]
+      const packets = positions.map(({ x, y }) => packet(x, y))
+      for (const { x, y, text, labelOffset } of placePacketLabels(packets, fixed, laptop, measure, isPaused)) {
+        if (text === '') continue
+        const labelRect = rectAround(
+          { x: x + (labelOffset?.x ?? 0), y: y + (labelOffset?.y ?? 0) },
+          measure(text, 14) / 2,
+          7,
+        )
+        expect(occupied.filter((area) => overlapsOccupancy(labelRect, area))).toEqual([])
+        occupied.push(labelRect)
+      }
+    }),
+  )
+})
+
+test("keeps an undelivered marker off stored items, even at the sender's position", () => {
+  for (const from of [
+    { x: 400, y: 200 },
+    { x: 100, y: 200 },
+  ]) {
+    const marker = { x: 100, y: 200, from, text: 'not received', side: 'left' } as UndeliveredMarker
+    const placed = placeUndeliveredMarkers([marker], [cell], laptop, measure).markers
+    expect(
+      placed.map((placedMarker) => [placedMarker.text, !overlapsOccupancy(rectAround(placedMarker, 14, 14), cell)]),
+    ).toEqual([['not received', true]])
+  }
+})
+
+test('places a caption below its node, wraps it before moving it, and never truncates it', () => {
+  const node = { x: 400, y: 200, beside: 60, above: 60, below: 60 }
+  const captionWith = (...occupied: readonly Occupancy[]) => {
+    const found = placeNodeCaption([{ kind: 'trouble', text: 'S5 has taken over' }], node, occupied, laptop, measure)
+    return found && [found.slot.anchor, ...found.lines.map(({ text }) => text)]
+  }
+  expect(captionWith()).toEqual(['middle', 'S5 has taken over'])
+  expect(captionWith(rectAround({ x: 470, y: 270 }, 20, 13))).toEqual(['middle', 'S5 has', 'taken over'])
+  expect(captionWith(rectAround({ x: 400, y: 270 }, 20, 13))).toEqual(['start', 'S5 has taken over'])
+  expect(captionWith(rectAround(node, 300, 150))).toBeUndefined()
+})
+
+test('routes the conflict line directly from the receipt to the lost write', () => {
+  const occupied: readonly Occupancy[] = [
+    { ...rectAround({ x: 100, y: 400 }, 30, 30), kind: 'client', nodeId: 'c1' },
+    { ...rectAround({ x: 220, y: 400 }, 60, 25), kind: 'receipt', nodeId: 'c1' },
+    { ...discOccupancy({ x: 250, y: 100 }, 60), nodeId: 'n1' },
+    { ...rectAround({ x: 220, y: 220 }, 30, 13), kind: 'lost', nodeId: 'n1' },
+  ]
+  const [from, control, to] =
+    routeConflictLine(['c1', 'n1'], occupied, { ...laptop, positions: new Map() })?.curve ?? []
+  expect([from?.y, to?.y]).toEqual([375, 233])
+  expect(Math.abs((control?.x ?? 0) - 220)).toBeLessThan(20)
+})

@@ -1,0 +1,184 @@
+import type { UndeliveredMarker } from './undelivered-markers.ts'
+import { lerpPoint, distance, rectsOverlap, rectAround, type Point, type Rect } from './layout/geometry.ts'
+import { discOccupancy, isRectFree, type Occupancy, type MeasureText } from './layout/occupancy.ts'
+import type { StageLayout } from './layout/stage-layout.ts'
+import { isPhone, type StageSizes } from './layout/stage-sizes.ts'
+import type { ScenePacket } from './scene.ts'
+
+type StageMetrics = Pick<StageLayout, 'box' | 'sizes'>
+
+export interface LabeledPacket extends ScenePacket {
+  /** Empty if the packet is an unlabeled dot. */
+  readonly text: string
+  /** Offset from the dot to the center of its label, or `undefined` if the label is inside a pill. */
+  readonly labelOffset: Point | undefined
+  readonly halfSize: Point
+  readonly isUnderLabel?: boolean
+}
+
+const TERM_SUFFIX = /, (?:term|epoch) \d+\??$/
+
+/** Removes a trailing term or epoch: `Append x = 7, term 4` → `Append x = 7`. */
+export const stripTermSuffix = (text: string): string => text.replace(TERM_SUFFIX, '')
+
+/** Typical width of a labeled packet, in multiples of the font size. */
+const LABEL_WIDTH_EM = 9
+const MIN_LABELS = 3
+/** Longer labels are shown only in the panel. */
+const MAX_LABEL_CHARS = 60
+
+/**
+ * Draws each packet as a pill if that overlaps nothing, else as a dot with a label beside it, else as a plain dot. Only
+ * a few non-routine packets get labels, and only one on a phone. Unless `isPaused`, a pill turns into a plain dot while
+ * it passes an obstacle, because a label that jumps around is unreadable.
+ */
+export function placePacketLabels(
+  packets: readonly ScenePacket[],
+  fixed: readonly Occupancy[],
+  { box, sizes }: StageMetrics,
+  measure: MeasureText,
+  isPaused: boolean,
+): readonly LabeledPacket[] {
+  const { pill, small, unit } = sizes
+  const occupied = [...fixed]
+  let labelsLeft = isPhone(box) ? 1 : Math.max(MIN_LABELS, Math.floor(box.width / (LABEL_WIDTH_EM * pill)))
+  const overlapsLabel = (dot: Rect) => occupied.slice(fixed.length).some((area) => rectsOverlap(dot, area))
+  const label = (packet: ScenePacket): LabeledPacket => {
+    const { model, path } = packet
+    const dot = getDotRadius(model.routine, sizes)
+    const unlabeled = { ...packet, text: '', labelOffset: NO_OFFSET, halfSize: { x: dot, y: dot } }
+    // In a ring layout, the label is shown only on hover.
+    if (sizes.crowded)
+      return { ...unlabeled, text: model.text.slice(0, MAX_LABEL_CHARS), labelOffset: { x: 0, y: -dot - small } }
+    if (model.isRepeated || (model.routine ? !isPaused || isPhone(box) : labelsLeft === 0)) return unlabeled
+    const texts = [...new Set([model.text, stripTermSuffix(model.text)])].filter(
+      ({ length }) => length <= MAX_LABEL_CHARS,
+    )
+    const claim = (
+      found: Pick<LabeledPacket, 'text' | 'labelOffset' | 'halfSize'>,
+      ...rects: readonly Rect[]
+    ): LabeledPacket => {
+      occupied.push(...rects)
+      if (!model.routine) labelsLeft--
+      return { ...packet, ...found }
+    }
+    const pills = (model.routine ? [] : texts).map((text) => ({
+      text,
+      labelOffset: undefined,
+      halfSize: { x: measure(text, pill) / 2 + 13 * unit, y: pill * 0.95 },
+    }))
+    const pillAt = (position: Point, around: readonly Occupancy[]) =>
+      pills.find(({ halfSize }) => isRectFree(rectAround(position, halfSize.x - 1, halfSize.y - 1), around, box))
+    // Keep the same text along the whole path.
+    const atMidpoint = pillAt(lerpPoint(path.start, path.end, 0.5), fixed)
+    const here = pillAt(packet, occupied)
+    if (here && (isPaused || here.text === (atMidpoint ?? here).text))
+      return claim(here, rectAround(packet, here.halfSize.x, here.halfSize.y))
+    const body = rectAround(packet, dot, dot)
+    if ((atMidpoint && !isPaused) || overlapsLabel(body)) return unlabeled
+    for (const text of texts) {
+      const placement = placeLabelBeside(packet, dot, text, occupied, { box, sizes }, measure)
+      if (placement)
+        return claim({ text, labelOffset: placement.offset, halfSize: unlabeled.halfSize }, placement.rect, body)
+    }
+    return unlabeled
+  }
+  const first = packets.map((packet) => (packet.model.routine ? undefined : label(packet)))
+  const all = packets.map((packet, i) => first[i] ?? label(packet))
+  return all.map((packet) =>
+    packet.text === '' && overlapsLabel(rectAround(packet, packet.halfSize.x, packet.halfSize.y))
+      ? { ...packet, isUnderLabel: true }
+      : packet,
+  )
+}
+
+const NO_OFFSET: Point = { x: 0, y: 0 }
+
+const getDotRadius = (isRoutine: boolean, { unit }: StageSizes): number => Math.max(5.5 * unit, 4) + (isRoutine ? 0 : 2)
+
+/** Directions to try for a label: above, below, right, left, then the corners. */
+const LABEL_DIRECTIONS = [
+  [0, -1],
+  [0, 1],
+  [1, 0],
+  [-1, 0],
+  [0.8, -1],
+  [-0.8, -1],
+  [0.8, 1],
+  [-0.8, 1],
+] as const
+
+function placeLabelBeside(
+  position: Point,
+  radius: number,
+  text: string,
+  occupied: readonly Occupancy[],
+  { box, sizes: { small } }: StageMetrics,
+  measure: MeasureText,
+  directions: readonly (readonly [number, number])[] = LABEL_DIRECTIONS,
+): { readonly offset: Point; readonly rect: Rect } | undefined {
+  const halfSize = { x: measure(text, small) / 2 + 2, y: small * 0.6 }
+  for (const [right, down] of directions) {
+    const offset = { x: right * (halfSize.x + radius + 3), y: down * (halfSize.y + radius + 3) }
+    const rect = rectAround({ x: position.x + offset.x, y: position.y + offset.y }, halfSize.x, halfSize.y)
+    if (isRectFree(rect, occupied, box)) return { offset, rect }
+  }
+  return undefined
+}
+
+export interface PlacedMarker extends UndeliveredMarker {
+  /** Offset from the marker to the center of its label. */
+  readonly labelOffset: Point
+}
+
+export const getMarkerScale = ({ unit }: StageSizes): number => Math.max(unit, 0.8)
+const MARKER_RADIUS = 14
+/** Fallback positions for a marker, as fractions of the distance back to the sender. */
+const BACKTRACK_FRACTIONS = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8]
+
+/**
+ * Places each marker at the nearest free position to where its message ended, with a label if there is space. Markers
+ * may overlap each other. One that does not fit is omitted, but still appears on the timeline. Also returns the updated
+ * occupancy.
+ */
+export function placeUndeliveredMarkers(
+  markers: readonly UndeliveredMarker[],
+  fixed: readonly Occupancy[],
+  stage: StageMetrics,
+  measure: MeasureText,
+): { readonly markers: readonly PlacedMarker[]; readonly occupied: readonly Occupancy[] } {
+  if (markers.length === 0) return { markers: [], occupied: fixed }
+  const { box, sizes } = stage
+  const radius = MARKER_RADIUS * getMarkerScale(sizes)
+  const nonDiscs = fixed.filter(({ kind }) => kind !== 'disc')
+  const placed = markers.flatMap((marker) => {
+    // A marker may overlap the edge of a disc, such as the node that refused the message.
+    const isFree = (position: Point) =>
+      isRectFree(rectAround(position, radius, radius), nonDiscs, box) &&
+      isRectFree(rectAround(position, radius * 0.6, radius * 0.6), fixed, box)
+    if (isFree(marker)) return [marker]
+    const back = BACKTRACK_FRACTIONS.map((fraction) => lerpPoint(marker, marker.from, fraction))
+    const around = [1, 2, 3, 4].flatMap((steps) =>
+      LABEL_DIRECTIONS.map(([right, down]) => ({
+        x: marker.x + right * steps * radius,
+        y: marker.y + down * steps * radius,
+      })),
+    )
+    const position = [...back, ...around].toSorted((a, b) => distance(a, marker) - distance(b, marker)).find(isFree)
+    return position ? [{ ...marker, ...position }] : []
+  })
+  const occupied = [...fixed, ...placed.map((marker) => discOccupancy(marker, radius))]
+  const labeled = placed.map((marker): PlacedMarker => {
+    const side = marker.side === 'left' ? -1 : 1
+    const directions = [[side, 0], [-side, 0], ...LABEL_DIRECTIONS] as const
+    // Phones and ring layouts have no space for labels.
+    const placement =
+      !isPhone(box) &&
+      !sizes.crowded &&
+      placeLabelBeside(marker, radius, marker.text, occupied, stage, measure, directions)
+    if (!placement) return { ...marker, text: '', labelOffset: NO_OFFSET }
+    occupied.push(placement.rect)
+    return { ...marker, labelOffset: placement.offset }
+  })
+  return { markers: labeled, occupied }
+}

@@ -1,0 +1,113 @@
+import type { View, Micros, NodeId, Protocol } from '../../core/engine/protocol.ts'
+import type { Plan } from '../../core/engine/plan.ts'
+import type { MessageId } from '../../core/engine/trace.ts'
+import type { InFlightMessage, World } from '../../core/engine/world.ts'
+import { getNodeView, getMessageLabel, formatMessageLabel } from './protocol-view-cache.ts'
+import type { NameLookup } from './display-names.ts'
+import { arePartitioned, getEffectivePartition } from './link-model.ts'
+import { strings } from './strings.ts'
+
+/** View model of an in-flight message. Valid until the next simulation step. */
+export interface PacketModel {
+  readonly key: string
+  readonly messageId: MessageId
+  readonly sentAt: Micros
+  readonly arrivesAt: Micros
+  readonly heldAt: Micros | undefined
+  /** True if a partition will block the message. */
+  readonly isBlocked: boolean
+  readonly text: string
+  readonly routine: boolean
+  /** True if the message carries items, such as log entries. */
+  readonly carriesItems: boolean
+  /** True if another in-flight message has the same label. This one is then drawn as an unlabeled dot. */
+  readonly isRepeated: boolean
+  /** The sender's current role kind, which sets the color. `client` if either end is a client. */
+  readonly tone: View['kind']
+  /** Position in arrival order, starting at 1. */
+  readonly order: number
+  readonly name: string
+  readonly title: string
+}
+
+export const messageIdToKey = ({ from, to, type, sentAt, k, copy }: MessageId): string =>
+  `${from}>${to}:${type}@${sentAt}.${k}.${copy}`
+
+export const isSameMessageId = (a: MessageId, b: MessageId): boolean =>
+  a.sentAt === b.sentAt && messageIdToKey(a) === messageIdToKey(b)
+
+export function buildPacketModels(world: World, plan: Plan, nameOf: NameLookup): readonly PacketModel[] {
+  const { protocol } = plan
+  const tones = new Map<NodeId, View['kind']>(
+    world.nodes.map(({ state, client }) => [state.id, client ? 'client' : getNodeView(protocol, state).kind]),
+  )
+  const partition = getEffectivePartition(world, plan)
+  const byArrival = world.inFlight.toSorted((a, b) => a.arrivesAt - b.arrivesAt)
+  const orders = new Map(byArrival.map((inFlight, i) => [inFlight, i + 1]))
+  const labeled = pickLabeledMessages(world.inFlight, protocol, (id) => tones.get(id) === 'client')
+  return world.inFlight.map((inFlight) => {
+    const { messageId, message, heldAt } = inFlight
+    const { routine, carries = [] } = getMessageLabel(protocol, message)
+    const text = formatMessageLabel(protocol, message, nameOf)
+    const name = strings.message({ message: text, from: nameOf(messageId.from), to: nameOf(messageId.to) })
+    return {
+      key: messageIdToKey(messageId),
+      messageId,
+      sentAt: messageId.sentAt,
+      arrivesAt: inFlight.arrivesAt,
+      heldAt,
+      isBlocked: arePartitioned(messageId.from, messageId.to, partition),
+      text,
+      routine,
+      carriesItems: carries.length > 0,
+      isRepeated: !labeled.has(inFlight),
+      tone:
+        tones.get(messageId.from) === 'client' || tones.get(messageId.to) === 'client'
+          ? 'client'
+          : (tones.get(messageId.from) ?? 'other'),
+      order: orders.get(inFlight) ?? 0,
+      name,
+      title: heldAt === undefined ? strings.inFlight({ message: name }) : strings.held({ message: name }),
+    }
+  })
+}
+
+/**
+ * Picks one message to label from each set with equal text: the first sent, and of those the last to arrive. Messages
+ * from or to a client are grouped per client.
+ */
+function pickLabeledMessages(
+  flights: readonly InFlightMessage[],
+  protocol: Protocol,
+  isClient: (id: NodeId) => boolean,
+): ReadonlySet<InFlightMessage> {
+  const labeled = new Map<string, InFlightMessage>()
+  for (const inFlight of flights) {
+    const { sentAt, from, to } = inFlight.messageId
+    const client = [from, to].find(isClient) ?? ''
+    const key = `${client}: ${getMessageLabel(protocol, inFlight.message).text}`
+    const other = labeled.get(key)
+    const isFirst = !other || sentAt < other.messageId.sentAt
+    if (isFirst || (sentAt === other.messageId.sentAt && inFlight.arrivesAt > other.arrivesAt))
+      labeled.set(key, inFlight)
+  }
+  return new Set(labeled.values())
+}
+
+/** Returns how far a message has traveled at time `at`, from 0 to 1. */
+export function getPacketProgress(
+  { sentAt, arrivesAt, heldAt }: Pick<PacketModel, 'sentAt' | 'arrivesAt' | 'heldAt'>,
+  at: Micros,
+): number {
+  if (arrivesAt <= sentAt) return 1
+  return Math.min(1, Math.max(0, ((heldAt ?? at) - sentAt) / (arrivesAt - sentAt)))
+}
+
+/**
+ * Returns a packet's progress for reduced motion: it waits just short of the middle, then near its receiver. Packets
+ * that would overlap line up by `queueIndex`.
+ */
+export const getReducedMotionProgress = (progress: number, queueIndex: number): number =>
+  Math.max(0.05, (isNearReceiver(progress) ? 0.88 : 0.45) - queueIndex * 0.12)
+
+export const isNearReceiver = (progress: number): boolean => progress >= 0.7

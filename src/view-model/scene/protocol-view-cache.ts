@@ -1,0 +1,25 @@
+import type { View, Message, NodeState, MessageLabel, Protocol } from '../../core/engine/protocol.ts'
+import type { Visual, Collection } from '../../core/engine/visuals.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { translate } from '../../lib/i18n.ts'
+
+// Node states and messages are immutable, so the results of the protocol's callbacks are memoized per object.
+const views = memoizeWeak((state: NodeState, protocol: Protocol) => protocol.view(state))
+const visuals = memoizeWeak((state: NodeState, protocol: Protocol) => protocol.visuals?.(state) ?? [])
+const collections = memoizeWeak((list: readonly Visual[]) => list.filter((visual) => visual.is === 'place'))
+const labels = memoizeWeak((message: Message, protocol: Protocol) => protocol.label(message))
+
+export const getNodeView = (protocol: Protocol, state: NodeState): View => views(state, protocol)
+export const getVisuals = (protocol: Protocol, state: NodeState): readonly Visual[] => visuals(state, protocol)
+/** Returns the collections to draw on a node, in the protocol's order. */
+export const getCollections = (protocol: Protocol, state: NodeState): readonly Collection[] =>
+  collections(getVisuals(protocol, state))
+export const getMessageLabel = (protocol: Protocol, message: Message): MessageLabel => labels(message, protocol)
+
+/** Replaces node ids in `text` with display names. Only whole words are replaced. */
+export const replaceIdsWithNames = (text: string, nameOf: (id: string) => string): string =>
+  text.replaceAll(/\b[A-Za-z][\w-]*\b/g, (word) => nameOf(word))
+
+/** Returns the translated label of a message, with node ids replaced by display names. */
+export const formatMessageLabel = (protocol: Protocol, message: Message, nameOf: (id: string) => string): string =>
+  replaceIdsWithNames(translate(getMessageLabel(protocol, message).text), nameOf)

@@ -1,0 +1,32 @@
+import type { Config, ServerArgument, NodeId, Value } from '../../core/engine/protocol.ts'
+import type { Plan } from '../../core/engine/plan.ts'
+import { getNodeName } from './display-names.ts'
+import { areLinked } from './link-model.ts'
+
+/** Returns true if the user can point `client` at `server`: they are linked and clients do not pick a server. */
+export const canDirectClientTo = (client: NodeId, server: NodeId, plan: Plan, config: Config): boolean =>
+  !plan.protocol.clientsPickServer?.(config) && areLinked(client, server, plan)
+
+/** Returns the valid values of a request argument that names servers: ids, or `from>to` pairs. */
+export function getServerArgumentOptions(
+  { in: position, except }: ServerArgument,
+  servers: readonly NodeId[],
+  recipient?: NodeId,
+): readonly string[] {
+  const ids = except === 'first' ? servers.slice(1) : servers.filter((id) => except !== 'asked' || id !== recipient)
+  if (position !== 'pair') return ids
+  return ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => `${from}>${to}`))
+}
+
+/** Formats a server id or a `from>to` pair for display: `S1`, `S1 → S2`. */
+export const formatServerArgument = (argument: string, plan: Plan): string =>
+  argument
+    .split('>')
+    .map((id) => getNodeName(plan, id))
+    .join(' → ')
+
+/** Parses node ids from an array, or from a string separated by spaces or commas. */
+export const parseNodeIds = (value: Value | undefined): readonly NodeId[] =>
+  (Array.isArray(value) ? value.join(' ') : typeof value === 'string' ? value : '')
+    .split(/[\s,]+/)
+    .filter((id) => id !== '')

@@ -1,0 +1,28 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { getInterventionTraits, type Intervention } from '../../../core/engine/interventions.ts'
+import type { TraceEvent } from '../../../core/engine/trace.ts'
+
+/** Returns the node at which an event happens, or `undefined` for network faults and undelivered messages. */
+export function getEventNode(event: TraceEvent, script: readonly Intervention[]): NodeId | undefined {
+  if (event.kind === 'gone') return undefined
+  if (event.kind !== 'script') return event.node
+  const intervention = script[event.line]
+  return intervention && event.applied && getInterventionTraits(intervention.do).target === 'node'
+    ? event.nodes[0]
+    : undefined
+}
+
+/** Returns true if the event gets a mark on its lane. State changes are shown by the lane's color instead. */
+export function hasLaneMark(event: TraceEvent): boolean {
+  switch (event.kind) {
+    case 'start':
+      return event.again
+    case 'note':
+      return event.tier !== 'routine'
+    case 'persist':
+    case 'state':
+      return false
+    default:
+      return true
+  }
+}

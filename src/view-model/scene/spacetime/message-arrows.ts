@@ -1,0 +1,155 @@
+import { partitionPoint } from '../../../lib/lists.ts'
+import type { Message, Micros } from '../../../core/engine/protocol.ts'
+import type { InterventionOf } from '../../../core/engine/interventions.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import { isSameMessageId } from '../packet-model.ts'
+import type { MessageId, LossReason, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
+
+/** A message in the space-time diagram, from its send to its delivery or loss. */
+export interface MessageArrow {
+  /** Trace id of the send event. */
+  readonly id: number
+  readonly messageId: MessageId
+  readonly message: Message
+  readonly sentAt: Micros
+  /** The arrival time that was scheduled when the message was sent. */
+  readonly arrivesAt: Micros
+  /** The time at which a `hold` intervention stopped the message. */
+  readonly heldAt?: Micros
+  readonly end?: ArrowEnd
+}
+
+interface ArrowEnd {
+  /** Trace id of the `deliver` or `gone` event. */
+  readonly id: number
+  readonly at: Micros
+  readonly outcome: 'arrived' | LossReason
+  /** How far the message traveled, from 0 to 1. */
+  readonly progress: number
+}
+
+/** A point on an arrow: a time, and the progress from sender (0) to receiver (1). */
+export interface ArrowPoint {
+  readonly at: Micros
+  readonly progress: number
+}
+
+/**
+ * Returns the polyline of an arrow, up to `now` if it has not ended. A message moves at constant speed, stops while it
+ * is held, and waits at a receiver that is paused or slow.
+ */
+export function getArrowPath(arrow: MessageArrow, now: Micros): readonly ArrowPoint[] {
+  const { sentAt, arrivesAt, heldAt, end } = arrow
+  const start: ArrowPoint = { at: sentAt, progress: 0 }
+  const progressAt = (at: Micros) => (arrivesAt > sentAt ? Math.min(1, (at - sentAt) / (arrivesAt - sentAt)) : 1)
+  const last: ArrowPoint = end ?? { at: now, progress: progressAt(Math.min(now, heldAt ?? now)) }
+  if (heldAt !== undefined && heldAt < last.at) {
+    const progress = progressAt(heldAt)
+    const remaining = Math.max(0, (last.progress - progress) * (arrivesAt - sentAt))
+    return [start, { at: heldAt, progress }, { at: Math.max(heldAt, last.at - remaining), progress }, last]
+  }
+  if (last.progress === 1 && arrivesAt < last.at) return [start, { at: arrivesAt, progress: 1 }, last]
+  return [start, last]
+}
+
+/** The messages of a trace, ordered by send time. */
+export class ArrowIndex {
+  private readonly plan: Plan
+  private readonly all: MessageArrow[] = []
+  /** Index into `all`, by the trace id of the send event. */
+  private readonly indexBySendId = new Map<number, number>()
+  /** Indexes of the messages that are still in flight, oldest first. */
+  private readonly open = new Set<number>()
+  private maxDuration = 0
+
+  constructor(plan: Plan) {
+    this.plan = plan
+  }
+
+  add(event: TraceEvent): void {
+    switch (event.kind) {
+      case 'send': {
+        const { id, birth: messageId, message, at: sentAt, arrivesAt } = event
+        this.indexBySendId.set(id, this.all.length)
+        this.open.add(this.all.length)
+        this.all.push({ id, messageId, message, sentAt, arrivesAt })
+        return
+      }
+      case 'deliver':
+        return this.end(event.send, { id: event.id, at: event.at, outcome: 'arrived', progress: 1 })
+      case 'gone':
+        return this.end(event.send, {
+          id: event.id,
+          at: event.at,
+          outcome: event.why,
+          progress: event.progress,
+        })
+      case 'script':
+        return this.hold(event)
+      default:
+    }
+  }
+
+  findByMessageId(messageId: MessageId): MessageArrow | undefined {
+    return this.all.findLast((arrow) => isSameMessageId(arrow.messageId, messageId))
+  }
+
+  /** Returns the messages that are in flight at any time between `from` and `to`. */
+  between(from: Micros, to: Micros): readonly MessageArrow[] {
+    const found: MessageArrow[] = []
+    const first = Math.min(
+      partitionPoint(this.all, ({ sentAt }) => sentAt < from - this.maxDuration),
+      ...this.oldestOpen(),
+    )
+    for (let i = first; i < this.all.length; i++) {
+      const arrow = this.all[i]
+      if (!arrow || arrow.sentAt > to) break
+      if ((arrow.end?.at ?? Infinity) >= from) found.push(arrow)
+    }
+    return found
+  }
+
+  /** The send time of the oldest in-flight message, or `Infinity` if there is none. */
+  get openSince(): Micros {
+    return Math.min(Infinity, ...this.oldestOpen().map((index) => this.all[index]?.sentAt ?? Infinity))
+  }
+
+  private oldestOpen(): readonly number[] {
+    for (const index of this.open) return [index]
+    return []
+  }
+
+  private findBySendId(id: number): MessageArrow | undefined {
+    return this.all[this.indexBySendId.get(id) ?? -1]
+  }
+
+  private end(send: number, end: ArrowEnd): void {
+    this.update(send, { end })
+    this.open.delete(this.indexBySendId.get(send) ?? -1)
+    const arrow = this.findBySendId(send)
+    if (arrow) this.maxDuration = Math.max(this.maxDuration, end.at - arrow.sentAt)
+  }
+
+  private update(send: number, patch: Partial<MessageArrow>): void {
+    const index = this.indexBySendId.get(send)
+    const arrow = index === undefined ? undefined : this.all[index]
+    if (index !== undefined && arrow) this.all[index] = { ...arrow, ...patch }
+  }
+
+  /** Marks a message as held. A selector's `hold` is caused by the send event; a user's `hold` names the message id. */
+  private hold(event: TraceEventOf<'script'>): void {
+    const intervention = this.plan.script[event.line]
+    if (!event.applied || intervention?.do !== 'hold') return
+    const arrow =
+      this.findBySendId(event.cause) ?? this.all.findLast(({ messageId }) => targetsMessage(intervention, messageId))
+    if (arrow) this.update(arrow.id, { heldAt: event.at })
+  }
+}
+
+function targetsMessage(intervention: InterventionOf<'hold'>, messageId: MessageId): boolean {
+  const { from, to, type = messageId.type, sentAtMs, k = 0, copy = 0 } = intervention
+  return (
+    sentAtMs !== undefined &&
+    isSameMessageId(messageId, { from, to, type, sentAt: Math.round(sentAtMs * 1000), k, copy })
+  )
+}

@@ -1,0 +1,37 @@
+import type { Protocol } from '../../../../core/engine/protocol.ts'
+import { createPlan } from '../../../../core/engine/plan.ts'
+import { getRoleReducer } from '../../../../core/engine/role-history.ts'
+import type { Scenario } from '../../../../core/engine/scenario.ts'
+import { Timeline } from '../../../../core/engine/timeline.ts'
+import { DiagramModel } from '../diagram-model.ts'
+
+export function simulateToEnd(scenario: Scenario, protocol: Protocol): Timeline {
+  const timeline = new Timeline(createPlan(scenario, protocol), [getRoleReducer(protocol)])
+  timeline.advanceTo(timeline.plan.endsAt)
+  return timeline
+}
+
+export function buildFullDiagram(timeline: Timeline): DiagramModel {
+  const diagram = new DiagramModel(timeline)
+  while (!diagram.advance(timeline.frontier));
+  return diagram
+}
+
+/** Three Raft servers with 10 ms links. S1 starts an election at 20 ms. */
+export const raftScenario: Scenario = {
+  v: 1,
+  id: 'cluster',
+  title: 'Three servers',
+  chapter: '0 · Trying',
+  question: 'What happened?',
+  sources: [],
+  protocol: 'raft',
+  nodes: 3,
+  clients: 0,
+  network: { delayMs: [10, 10] },
+  knobs: { electionTimeoutMs: [150, 300], heartbeatMs: 50 },
+  seed: 5,
+  endMs: 1000,
+  script: [{ atMs: 20, do: 'timeout', node: 'n1', timer: 'election' }],
+  expect: [],
+}

@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest'
+import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
+import { loadProtocol } from '../../../content/protocol-registry.ts'
+import { getTransitionPath } from '../../../core/engine/statechart/traversal.ts'
+import type { TraceEventOf } from '../../../core/engine/trace.ts'
+import { Run } from '../../../runtime/run.ts'
+import { buildStatechartModel, formatTransitionTrigger, findChartTransition } from './statechart-model.ts'
+import { getRecentHandledEvents } from './handled-events.ts'
+
+async function runUntil(id: string, untilMs: number) {
+  const scenario = await loadScenario(id)
+  const run = Run.create(scenario, await loadProtocol(scenario.protocol))
+  run.timeline.advanceTo(untilMs * 1000)
+  const at = (ms: number, node: string) => {
+    const role = run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.find(({ state }) => state.id === node)
+    const machine = run.plan.protocol.roles[role?.state.role ?? '']?.machine
+    if (!machine) throw new Error(`no ${node}`)
+    const { last, change } = getRecentHandledEvents(run.timeline, run.timeline.momentAt(ms * 1000), node, machine)
+    const chart = buildStatechartModel(machine)
+    const summarize = (handled: typeof last) =>
+      handled && {
+        type: handled.type,
+        transitions: handled.edges.map((edge) => formatTransitionTrigger(findChartTransition(chart, edge)!)),
+        guards: handled.guards.map(({ guard, passed }) => `${guard}: ${passed ? 'yes' : 'no'}`),
+      }
+    return { last: summarize(last), change: summarize(change) }
+  }
+  return { run, at }
+}
+
+test('E3: reports the transitions and guards by which the old primary becomes a replica', async () => {
+  const { at } = await runUntil('E3', 12_000)
+  expect(at(5000, 'n1').change).toEqual({ type: 'start', transitions: ['start [is initial primary]'], guards: [] })
+  expect(at(6022, 'n1').change).toEqual({
+    type: 'stepDownTimeout',
+    transitions: ['step down timeout [is automatic]'],
+    guards: ['isAutomatic: yes'],
+  })
+  expect(at(6646, 'n1').change?.transitions).toEqual(['detect timeout [is automatic]'])
+  expect(at(8082, 'n1')).toEqual({
+    last: { type: 'heartbeat', transitions: ['heartbeat, otherwise'], guards: ['hasStaleEpoch: no'] },
+    change: { type: 'heartbeat', transitions: ['heartbeat, otherwise'], guards: ['hasStaleEpoch: no'] },
+  })
+  expect(at(11_950, 'n1').change).toEqual(at(8082, 'n1').change)
+})
+
+test('E3: reports the deciding vote, then the eventless transition to primary', async () => {
+  const { at, run } = await runUntil('E3', 12_000)
+  const elected = run.timeline.trace.find(
+    (event) => event.kind === 'state' && event.node === 'n2' && event.to === 'primary',
+  )
+  expect(at((elected?.at ?? 0) / 1000, 'n2').change).toMatchObject({
+    transitions: ['vote [is vote granted]', '[has majority]'],
+    guards: expect.arrayContaining(['isVoteGranted: yes', 'hasMajority: yes']),
+  })
+})
+
+test.each(scenarioIds)("%s: the reported transitions end in the node's actual state", async (id) => {
+  const { run } = await runUntil(id, 8000)
+  const { timeline, plan } = run
+  // Check each distinct state change once.
+  const changes = new Map<string, TraceEventOf<'state'>>()
+  for (const event of timeline.trace) {
+    if (event.kind !== 'state') continue
+    const cause = timeline.trace[event.cause]
+    const trigger = cause?.kind === 'deliver' ? cause.message.type : cause?.kind
+    changes.set(`${event.from} → ${event.to} by ${trigger}`, event)
+  }
+  expect(changes.size).toBeGreaterThan(0)
+  for (const event of changes.values()) {
+    const moment = timeline.momentOfStep(event.step)
+    const nodeState = timeline.worldAt(moment).nodes.find((view) => view.state.id === event.node)?.state
+    const machine = plan.protocol.roles[nodeState?.role ?? '']?.machine
+    if (!nodeState || !machine) throw new Error('expected the node and its machine')
+    const last = getRecentHandledEvents(timeline, moment, event.node, machine).change?.edges.at(-1)
+    expect(last && getTransitionPath(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(nodeState.leaf.id)
+  }
+})

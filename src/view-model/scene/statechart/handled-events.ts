@@ -1,0 +1,165 @@
+import type { Role, NodeId } from '../../../core/engine/protocol.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { compileStatechart, type LeafState } from '../../../core/engine/statechart.ts'
+import {
+  getCandidateTransitions,
+  getTransitionPath,
+  type TransitionDef,
+  type StateNodeDef,
+} from '../../../core/engine/statechart/traversal.ts'
+import type { Timeline, Moment } from '../../../core/engine/timeline.ts'
+import type { EngineNote, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
+
+interface RecentEvents {
+  /** The last event that the node handled in its current incarnation. */
+  readonly last: HandledEvent | undefined
+  /** The last event that changed or re-entered a state. */
+  readonly change: HandledEvent | undefined
+}
+
+/** Returns the events that explain a node's state at `moment`: the last one handled, and the last state change. */
+export function getRecentHandledEvents(
+  timeline: Timeline,
+  moment: Moment,
+  node: NodeId,
+  machine: Role['machine'],
+): RecentEvents {
+  const { trace } = timeline
+  let last: HandledEvent | undefined
+  for (let id = timeline.traceCount(moment) - 1; id >= 0; id--) {
+    const event = trace[id]
+    if (!event || event.kind === 'script' || event.node !== node) continue
+    if (event.kind === 'state') {
+      const cause = trace[event.cause]
+      const change = cause && isMachineEvent(cause) ? replayEvent(cause, timeline, machine) : undefined
+      return { last: last ?? change, change }
+    }
+    if (!isMachineEvent(event)) continue
+    const handled = last ? undefined : replayEvent(event, timeline, machine)
+    last ??= handled
+    if (handled?.edges.some(exitsState)) return { last, change: handled }
+    if (event.kind === 'start') break
+  }
+  return { last, change: undefined }
+}
+
+type MachineEvent = TraceEventOf<'start' | 'deliver' | 'timer' | 'call'>
+
+interface GuardResult {
+  readonly guard: string
+  readonly passed: boolean
+}
+
+/** The transitions and guards that a state machine went through for one event. */
+export interface HandledEvent {
+  readonly event: MachineEvent
+  /** The event type as the machine names it. */
+  readonly type: string
+  /** The transitions taken, in order. Empty if the current state ignores the event. */
+  readonly edges: readonly TransitionDef[]
+  /** The guards evaluated, in order. Empty if they cannot be reconstructed. */
+  readonly guards: readonly GuardResult[]
+}
+
+const isMachineEvent = (event: TraceEvent): event is MachineEvent =>
+  event.kind === 'start' || event.kind === 'deliver' || event.kind === 'timer' || event.kind === 'call'
+
+/** Returns true if a transition exits a state, even if it then re-enters it. */
+export const exitsState = ({ source, target, reenter }: TransitionDef): boolean =>
+  target !== undefined && (reenter || target[0] !== source || source.type === 'compound')
+
+const DISK_FULL_NOTES: ReadonlySet<string> = new Set<EngineNote>(['outOfDisk', 'notStored'])
+
+/** Returns a stepper for `machine` that records each transition it tries in `tried`. */
+const getTracingStepper = memoizeWeak((machine: Role['machine']) => {
+  const tried: { readonly edge: TransitionDef; readonly isTaken: boolean }[] = []
+  return { tried, stepper: compileStatechart(machine, (edge, isTaken) => tried.push({ edge, isTaken })) }
+})
+
+/** Replays an event on the node's previous state. Guesses the transitions if the replay ends in another state. */
+const replayEvent = memoizeWeak((event: MachineEvent, timeline: Timeline, machine: Role['machine']): HandledEvent => {
+  const atStep = (step: number) => {
+    const { nodes, config } = timeline.worldAt(timeline.momentOfStep(step))
+    return { config, view: nodes.find(({ state }) => state.id === event.node) }
+  }
+  const { config, view: before } = atStep(event.step - 1)
+  const { view: after } = atStep(event.step)
+  const type = getEventType(event)
+  if (!after || wasDiscarded(timeline, event)) return { event, type, edges: [], guards: [] }
+  const { leaf } = after.state
+  const { stepper, tried } = getTracingStepper(machine)
+  const startLeaf = event.kind === 'start' ? stepper.initial : (before ?? after).state.leaf
+  const from = machine.getStateNodeById(startLeaf.id)
+  const guessed: HandledEvent = { event, type, edges: guessTransitions(from, type, leaf), guards: [] }
+  // The context at boot is not recorded, so a start event cannot be replayed.
+  if (!before || event.kind === 'start') return guessed
+
+  const { context } = before.state
+  const { wall, mono } = after.clock
+  // No guard uses `random`. If one ever does, the comparison below catches a different result.
+  const input = { ...getEventPayload(event), type, wall, mono, config, random: () => 0 }
+  tried.length = 0
+  const stepped = stepper.step({ leaf: startLeaf, context }, input)
+  if (stepped.leaf.id !== leaf.id) return guessed
+  return {
+    event,
+    type,
+    edges: tried.flatMap(({ edge, isTaken }) => (isTaken ? [edge] : [])),
+    guards: tried.flatMap(({ edge, isTaken }) =>
+      edge.guard === undefined ? [] : [{ guard: edge.guard as string, passed: isTaken }],
+    ),
+  }
+})
+
+/** Returns true if the step was discarded because the disk was full. */
+function wasDiscarded({ trace }: Timeline, { id, step, node }: MachineEvent): boolean {
+  for (let next = id + 1; trace[next]?.step === step; next++) {
+    const event = trace[next]
+    if (event?.kind === 'note' && event.node === node && DISK_FULL_NOTES.has(event.note)) return true
+  }
+  return false
+}
+
+function getEventType(event: MachineEvent): string {
+  switch (event.kind) {
+    case 'deliver':
+      return event.message.type
+    case 'timer':
+      return `${event.name}Timeout`
+    case 'call':
+      return 'op'
+    case 'start':
+      return 'start'
+  }
+}
+
+function getEventPayload(event: MachineEvent): object {
+  if (event.kind === 'deliver') return { from: event.birth.from, message: event.message }
+  return event.kind === 'call' ? { op: event.op } : {}
+}
+
+/** Returns transitions for an event of `type` that end in `leaf`, directly if possible, else via eventless ones. */
+function guessTransitions(from: StateNodeDef, type: string, leaf: LeafState): readonly TransitionDef[] {
+  const paths = getCandidateTransitions(from, type).flatMap((edge) => {
+    const { to } = getTransitionPath(from, edge)
+    const onward = findEventlessPath(to, leaf)
+    return to.id === leaf.id || onward.length > 0 ? [[edge, ...onward]] : []
+  })
+  return paths.find((path) => path.length === 1) ?? paths[0] ?? []
+}
+
+/** Returns the shortest path of eventless transitions to `leaf`. */
+function findEventlessPath(from: StateNodeDef, leaf: LeafState): readonly TransitionDef[] {
+  const paths: { readonly at: StateNodeDef; readonly path: readonly TransitionDef[] }[] = [{ at: from, path: [] }]
+  const seen = new Set([from.id])
+  for (const { at, path } of paths) {
+    if (at.id === leaf.id) return path
+    for (const edge of getCandidateTransitions(at, undefined)) {
+      const { to } = getTransitionPath(at, edge)
+      if (seen.has(to.id)) continue
+      seen.add(to.id)
+      paths.push({ at: to, path: [...path, edge] })
+    }
+  }
+  return []
+}

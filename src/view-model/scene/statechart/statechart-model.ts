@@ -1,0 +1,105 @@
+import type { Role } from '../../../core/engine/protocol.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { getInitialStates, getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
+import type { TransitionDef, StateNodeDef } from '../../../core/engine/statechart/traversal.ts'
+import { camelCaseToWords } from '../display-names.ts'
+import { strings } from './strings.ts'
+
+/** The states and transitions of a state machine, prepared for display. */
+export interface StatechartModel {
+  /** All states except the root, parents before children. */
+  readonly states: readonly StatechartState[]
+  readonly transitions: readonly StatechartTransition[]
+  /** The initial state of the root (`parent` is `null`) and of each compound state. */
+  readonly initials: readonly { readonly parent: string | null; readonly target: string }[]
+}
+
+export interface StatechartState {
+  readonly id: string
+  /** Display name, such as `dry run`. */
+  readonly name: string
+  readonly parent: string | null
+  readonly children: readonly string[]
+}
+
+export interface BaseTransition {
+  /** Index in the chart's `transitions`. */
+  readonly id: number
+  /** `null` for a transition on the root, which applies in any state. */
+  readonly from: string | null
+  /** `null` for a targetless transition. */
+  readonly to: string | null
+  /** `null` for an eventless transition, which is taken as soon as its guard holds. */
+  readonly event: string | null
+  readonly guard: string | null
+  /** True if other transitions for the same event are tried first. */
+  readonly otherwise: boolean
+}
+
+export interface StatechartTransition extends BaseTransition {
+  readonly edge: TransitionDef
+}
+
+/** The part of a statechart that the layout needs. Any directed graph can be drawn in this form. */
+export interface DrawableChart extends Pick<StatechartModel, 'states' | 'initials'> {
+  readonly transitions: readonly BaseTransition[]
+}
+
+export const buildStatechartModel = memoizeWeak(({ root }: Role['machine']): StatechartModel => {
+  const all = getDescendantStates(root)
+  const idOf = (state: StateNodeDef | undefined) => (!state || state === root ? null : state.id)
+  const transitions = [root, ...all].flatMap((state) =>
+    getTransitionsByEvent(state).flatMap(([event, edges]) =>
+      edges.map((edge, index) => ({
+        from: idOf(state),
+        to: edge.target?.[0] ? edge.target[0].id : null,
+        event: event === null ? null : camelCaseToWords(event),
+        guard: edge.guard === undefined ? null : camelCaseToWords(edge.guard as string),
+        otherwise: index > 0,
+        edge,
+      })),
+    ),
+  )
+  return {
+    states: all.map((state) => ({
+      id: state.id,
+      name: nameOf(state),
+      parent: idOf(state.parent),
+      children: Object.values(state.states).map(({ id }) => id),
+    })),
+    transitions: transitions.map((transition, id) => ({ id, ...transition })),
+    initials: [root, ...all].flatMap((state) => {
+      const [target] = getInitialStates(state)
+      return target ? [{ parent: idOf(state), target: target.id }] : []
+    }),
+  }
+})
+
+const nameOf = (state: StateNodeDef): string => camelCaseToWords(state.path.at(-1) ?? state.id)
+
+/** Returns a state's own transitions, grouped by event. The event is `null` for eventless transitions. */
+const getTransitionsByEvent = (
+  state: StateNodeDef,
+): readonly (readonly [string | null, readonly TransitionDef[]])[] => [
+  ...(state.always ? [[null, state.always] as const] : []),
+  ...state.transitions,
+]
+
+/** Returns the ids of a state and its ancestors, innermost first. */
+export const getStateAndAncestors = (chart: Pick<StatechartModel, 'states'>, leaf: string): readonly string[] => {
+  const state = chart.states.find(({ id }) => id === leaf)
+  if (!state) return []
+  return [state.id, ...(state.parent === null ? [] : getStateAndAncestors(chart, state.parent))]
+}
+
+/** Formats a transition's event and guard: `vote [is vote granted]`, `[has majority]`, `heartbeat, otherwise`. */
+export function formatTransitionTrigger({ event, guard, otherwise }: StatechartTransition): string {
+  const trigger = event ?? ''
+  if (guard !== null) return `${trigger} [${guard}]`.trim()
+  if (trigger === '') return strings.immediately()
+  return otherwise ? strings.otherwise({ event: trigger }) : trigger
+}
+
+/** Finds the chart transition for a transition definition. Definitions are shared, so they compare by identity. */
+export const findChartTransition = (chart: StatechartModel, edge: TransitionDef): StatechartTransition | undefined =>
+  chart.transitions.find((transition) => transition.edge === edge)

@@ -1,0 +1,8 @@
+import { defineStrings } from '../../../lib/i18n.ts'
+
+export const strings = defineStrings('machine', {
+  anyState: 'any state',
+  immediately: 'at once',
+  otherwise: '{event}, otherwise',
+  more: { one: '+ {count} more', other: '+ {count} more' },
+})

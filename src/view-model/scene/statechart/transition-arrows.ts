@@ -1,0 +1,77 @@
+import type { DrawableChart, BaseTransition } from './statechart-model.ts'
+import { getStateAndAncestors } from './statechart-model.ts'
+import { strings } from './strings.ts'
+
+/**
+ * One arrow for all transitions between two sibling states. A transition into a nested state is drawn to the ancestor
+ * that is a sibling of its source; the transition list shows the exact target.
+ */
+export interface TransitionArrow {
+  readonly id: string
+  /** The parent state in which the arrow is drawn, or `null` for the root. */
+  readonly scope: string | null
+  /** `null` stands for any state in the scope. */
+  readonly from: string | null
+  /** Equal to `from` for a self-transition. */
+  readonly to: string
+  readonly transitions: readonly BaseTransition[]
+}
+
+export function buildTransitionArrows(chart: DrawableChart): readonly TransitionArrow[] {
+  const arrows = new Map<string, TransitionArrow>()
+  for (const transition of chart.transitions) {
+    const ends = getArrowEnds(chart, transition)
+    if (!ends) continue
+    const id = `${ends.scope ?? ''}: ${ends.from ?? ''}→${ends.to}`
+    const transitions = [...(arrows.get(id)?.transitions ?? []), transition]
+    arrows.set(id, { id, ...ends, transitions })
+  }
+  return [...arrows.values()]
+}
+
+function getArrowEnds(
+  chart: DrawableChart,
+  { from, to }: BaseTransition,
+): Pick<TransitionArrow, 'scope' | 'from' | 'to'> | undefined {
+  if (to === null) return undefined
+  // Paths from the root to each state.
+  const source = from === null ? [] : getStateAndAncestors(chart, from).toReversed()
+  const target = getStateAndAncestors(chart, to).toReversed()
+  const isSelfTransition = from === to
+  const shared = source.findIndex((id, depth) => id !== target[depth])
+  const depth = isSelfTransition ? source.length - 1 : shared < 0 ? source.length : shared
+  const scope = source[depth - 1] ?? null
+  const initial = chart.initials.find(({ parent }) => parent === scope)
+  const entered = target[depth] ?? initial?.target
+  return entered === undefined ? undefined : { scope, from: source[depth] ?? null, to: entered }
+}
+
+/** Returns a transition's event, or its guard if it is eventless. */
+export const getTransitionLabel = ({ event, guard }: BaseTransition): string =>
+  event ?? `[${guard ?? strings.immediately()}]`
+
+/** Returns an arrow's label: the event and guard of a single transition, or else the first events and a count. */
+export function getArrowLabelLines({ transitions }: TransitionArrow, maxChars: number): readonly string[] {
+  const [only] = transitions
+  if (only && transitions.length === 1) {
+    return [only.event, only.guard && `[${only.guard}]`].flatMap((text) => (text ? wrapWords(text, maxChars) : []))
+  }
+  const labels = [...new Set(transitions.map(getTransitionLabel))]
+  const shown = labels.length > MAX_LABELS ? labels.slice(0, MAX_LABELS - 1) : labels
+  const more = labels.length - shown.length
+  return [...shown.flatMap((label) => wrapWords(label, maxChars)), ...(more > 0 ? [strings.more({ count: more })] : [])]
+}
+
+const MAX_LABELS = 2
+
+/** Wraps text at spaces into lines of at most `maxChars` characters. A longer word gets its own line. */
+export function wrapWords(text: string, maxChars: number): readonly string[] {
+  const lines: string[] = []
+  for (const word of text.split(' ')) {
+    const line = lines.pop()
+    const longer = line === undefined ? word : `${line} ${word}`
+    if (line === undefined || longer.length <= maxChars) lines.push(longer)
+    else lines.push(line, word)
+  }
+  return lines
+}

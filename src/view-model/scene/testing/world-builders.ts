@@ -1,0 +1,145 @@
+import type { View, Message, Micros, NodeState, MessageLabel, Protocol } from '../../../core/engine/protocol.ts'
+import { NO_TOGGLE_FAULTS } from '../../../core/engine/interventions.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import type { MessageId, LossReason } from '../../../core/engine/trace.ts'
+import type { InFlightMessage, LinkView, NodeView, World } from '../../../core/engine/world.ts'
+import type { UndeliveredEvent } from '../undelivered.ts'
+import type { LayoutNode } from '../layout/stage-columns.ts'
+
+// Builders for stub worlds in tests. A node's context holds its view, and a message is its own label.
+
+const ms = (value: number): Micros => value * 1000
+
+export const stubProtocol = {
+  id: 'hand-made',
+  view: (state: NodeState) => (state.context as { view: View }).view,
+  label: (message: Message) => message as Message & MessageLabel,
+} as unknown as Protocol
+
+export const leaderView = (epoch: number): Partial<View> => ({
+  kind: 'leader',
+  epoch,
+  label: `LEADER T${epoch}`,
+})
+
+export function stubNode(id: string, protocolView: Partial<View> = {}, view: Partial<NodeView> = {}): NodeView {
+  const client = id.startsWith('c')
+  const fullView: View = {
+    kind: client ? 'client' : 'follower',
+    label: client ? 'idle' : 'follower T1',
+    ...protocolView,
+  }
+  return {
+    state: {
+      id,
+      role: 'server',
+      up: 'up',
+      leaf: { index: 0, id: '', value: '', path: '' },
+      context: { view: fullView },
+    },
+    client,
+    clock: { wall: 0, mono: 0, offset: 0, driftPpm: 0 },
+    timers: [],
+    slowUs: 0,
+    ...NO_TOGGLE_FAULTS,
+    disk: undefined,
+    deferredCount: 0,
+    inbox: [],
+    ...view,
+  }
+}
+
+export const withNodeStatus = (view: NodeView, up: NodeState['up']): NodeView => ({
+  ...view,
+  state: { ...view.state, up },
+})
+
+const createMessageId = (from: string, to: string, sentAtMs: number, type = 'append'): MessageId => ({
+  from,
+  to,
+  type,
+  sentAt: ms(sentAtMs),
+  k: 0,
+  copy: 0,
+})
+
+const labeledMessage = (text: string, routine = false) => ({ type: 'append', text, routine })
+
+export const stubInFlightMessage = (
+  from: string,
+  to: string,
+  sentAtMs: number,
+  arrivesAtMs: number,
+): InFlightMessage => ({
+  messageId: createMessageId(from, to, sentAtMs),
+  message: labeledMessage('Append'),
+  arrivesAt: ms(arrivesAtMs),
+  sendId: 0,
+})
+
+export const stubUndeliveredEvent = (
+  from: string,
+  to: string,
+  atMs: number,
+  why: LossReason,
+  overrides: Partial<UndeliveredEvent> = {},
+): UndeliveredEvent => ({
+  id: 0,
+  at: ms(atMs),
+  step: 1,
+  cause: -1,
+  kind: 'gone',
+  node: to,
+  birth: createMessageId(from, to, atMs - 5),
+  message: labeledMessage('Append'),
+  send: 0,
+  why,
+  progress: 0.5,
+  ...overrides,
+})
+
+export const stubLink = (from: string, to: string, overrides: Partial<LinkView> = {}): LinkView => ({
+  from,
+  to,
+  cut: false,
+  lossPct: 0,
+  slowUs: 0,
+  since: 0,
+  ...overrides,
+})
+
+export const stubWorld = (nodes: readonly NodeView[], overrides: Partial<World> = {}): World => ({
+  at: 0,
+  step: 0,
+  nodes,
+  inFlight: [],
+  links: [],
+  sides: [],
+  operations: [],
+  messagesSent: 0,
+  bytesSent: 0,
+  config: { rules: {} },
+  script: [],
+  ...overrides,
+})
+
+/** Returns a plan that names n1 "S1" and c1 "Ana", and plays one virtual second per real second. */
+export function stubPlan({ nodes }: World, topology?: readonly (readonly [string, string])[]): Plan {
+  const named = nodes.map(({ state: { id }, client }) => ({
+    id,
+    client,
+    name: id.replace('n', 'S').replace('c1', 'Ana').replace('c2', 'Ben'),
+  }))
+  return {
+    nodes: named,
+    protocol: stubProtocol,
+    pace: 1000,
+    scenario: { network: topology ? { topology } : {} },
+  } as unknown as Plan
+}
+
+/** Returns layout nodes for the servers n1, n2, … and the clients c1, c2, …. */
+export const stubCluster = (servers: number, clients: number): readonly LayoutNode[] => [
+  ...Array.from({ length: servers }, (_, i) => ({ id: `n${i + 1}`, client: false })),
+  ...Array.from({ length: clients }, (_, i) => ({ id: `c${i + 1}`, client: true })),
+]
