@@ -12,9 +12,9 @@ import { openNamed, openText } from '../../src/features/saved-work/unpack.ts'
 import { packWork } from '../../src/features/saved-work/pack.ts'
 import { lecturesIn, namedIn } from '../../src/features/saved-work/records.ts'
 import { isTraceLink } from '../../src/features/trace-viewer/store.ts'
-import { check } from '../../src/cli/check-history.ts'
-import { sim } from '../../src/cli/simulate.ts'
-import { link } from '../../src/cli/link-command.ts'
+import { checkCommand } from '../../src/cli/check-command.ts'
+import { simCommand } from '../../src/cli/sim-command.ts'
+import { linkCommand } from '../../src/cli/link-command.ts'
 import {
   isShivizLog,
   linkLogEvents,
@@ -250,7 +250,17 @@ async function partOf(shard: string): Promise<unknown> {
   let text = ''
   console.log = (line: string) => void (text += line)
   try {
-    await sim(['F1', '--sweep', 'electionTimeoutMs.width=0,50', '--sweep', 'preVote', '--seeds', '2', '--shard', shard])
+    await simCommand([
+      'F1',
+      '--sweep',
+      'electionTimeoutMs.width=0,50',
+      '--sweep',
+      'preVote',
+      '--seeds',
+      '2',
+      '--shard',
+      shard,
+    ])
     return JSON.parse(text)
   } finally {
     console.log = log
@@ -385,25 +395,26 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
       scenarioOf(dice),
     ],
     texts: (made) => (made as unknown[]).map(asText),
-    open: ([options = '[]', text = '']) => programme(sim, [fileWith(text), ...(JSON.parse(options) as string[])]),
+    open: ([options = '[]', text = '']) =>
+      programme(simCommand, [fileWith(text), ...(JSON.parse(options) as string[])]),
   },
   join: {
     make: (dice) => changed(dice.of(parts), dice, parts),
     texts: asFile,
-    open: ([text = '']) => programme(sim, ['join', fileWith(text)]),
+    open: ([text = '']) => programme(simCommand, ['join', fileWith(text)]),
   },
   encode: {
     make: scenarioOf,
     texts: asFile,
-    open: ([text = '']) => programme(link, ['encode', fileWith(text)]),
+    open: ([text = '']) => programme(linkCommand, ['encode', fileWith(text)]),
   },
   decode: {
     ...linkDoor,
-    open: ([text = '']) => programme(link, ['decode', text]),
+    open: ([text = '']) => programme(linkCommand, ['decode', text]),
   },
   check: {
     make: (dice) => changedText(dice.of(histories), dice, histories),
     texts: asFile,
-    open: ([text = '']) => programme(check, [fileWith(text)]),
+    open: ([text = '']) => programme(checkCommand, [fileWith(text)]),
   },
 }

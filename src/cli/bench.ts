@@ -1,43 +1,45 @@
 import { fork } from 'node:child_process'
-import { checkRows } from './bench/checks.ts'
-import { machineRows, stepperRows } from './bench/machines.ts'
-import { programRows } from './bench/program.ts'
-import { speedRows } from './bench/speed.ts'
-import { isMet, printHeading, printRow, type Row } from './bench/table.ts'
-import { timelineRows } from './bench/timeline.ts'
-import { runProgram, wholeNumber } from './command.ts'
-import { plural } from './table.ts'
+import { benchCheckers } from './bench/checkers.ts'
+import { benchRaftMachine, benchStepperOverhead } from './bench/state-machines.ts'
+import { benchStudentProgram } from './bench/student-program.ts'
+import { benchSimulationSpeed } from './bench/simulation-speed.ts'
+import { meetsBenchTarget, printBenchHeading, printBenchResult, type BenchResult } from './bench/results.ts'
+import { benchTimeline } from './bench/timeline.ts'
+import { runCli, parseIntegerOption } from './command.ts'
+import { formatCountWithNoun } from './text-output.ts'
 
 /**
- * `npm run bench`: how fast, and how large. Fails only where a number is so bad that no machine explains it. Each section has a
- * process of its own, as each page has: code that has stepped a dozen machines before is compiled for a dozen.
+ * The sections of `npm run bench`, which fails only if a result is below its `floor`. Each section runs in its own
+ * process, like a browser page, because JIT feedback from earlier sections would slow it down.
  */
-const sections: readonly (readonly [heading: string, rows: () => Iterable<Row> | AsyncIterable<Row>])[] = [
-  ['A machine whose rules do nothing', stepperRows],
-  ['The raft machine alone, with every event of a run', machineRows],
-  ['600 virtual seconds of five-node Raft', speedRows],
-  ['Recorded runs with 10 writes a second', timelineRows],
-  ['Histories judged and, where something is wrong, explained', checkRows],
-  ['Raft as a program, beside the built-in one: faults, and every check', programRows],
+const sections: readonly (readonly [
+  heading: string,
+  rows: () => Iterable<BenchResult> | AsyncIterable<BenchResult>,
+])[] = [
+  ['A machine whose rules do nothing', benchStepperOverhead],
+  ['The raft machine alone, with every event of a run', benchRaftMachine],
+  ['600 virtual seconds of five-node Raft', benchSimulationSpeed],
+  ['Recorded runs with 10 writes a second', benchTimeline],
+  ['Histories judged and, where something is wrong, explained', benchCheckers],
+  ['Raft as a program, beside the built-in one: faults, and every check', benchStudentProgram],
 ]
 
-/** Here, printed as they come. */
-async function measure([heading, rowsOf]: (typeof sections)[number]): Promise<readonly Row[]> {
-  printHeading(heading)
-  const rows: Row[] = []
-  for await (const row of rowsOf()) {
-    printRow(row)
+async function runSection([heading, benchmark]: (typeof sections)[number]): Promise<readonly BenchResult[]> {
+  printBenchHeading(heading)
+  const rows: BenchResult[] = []
+  for await (const row of benchmark()) {
+    printBenchResult(row)
     rows.push(row)
   }
   return rows
 }
 
-/** In a process of its own, which prints them and hands them back. */
-function measureApart(place: number): Promise<readonly Row[]> {
+/** Runs a section (1-based) in a child process, which prints the results and sends them back. */
+function runSectionInChild(index: number): Promise<readonly BenchResult[]> {
   return new Promise((resolve, reject) => {
-    const child = fork(process.argv[1] ?? '', [String(place)])
-    child.once('message', (rows) => resolve(rows as Row[]))
-    child.once('exit', (code) => reject(new Error(`Section ${place} ended with ${code} and without its numbers`)))
+    const child = fork(process.argv[1] ?? '', [String(index)])
+    child.once('message', (rows) => resolve(rows as BenchResult[]))
+    child.once('exit', (code) => reject(new Error(`Section ${index} ended with ${code} and without its numbers`)))
   })
 }
 
@@ -45,23 +47,23 @@ const help = (): string =>
   [
     'npm run bench                all sections',
     'npm run bench -- SECTION     one of them:',
-    ...sections.map(([heading], place) => `  ${place + 1}  ${heading}`),
+    ...sections.map(([heading], index) => `  ${index + 1}  ${heading}`),
   ].join('\n')
 
-await runProgram(async ([first]) => {
+await runCli(async ([first]) => {
   if (first === '--help') {
     console.log(help())
     return 0
   }
   if (first !== undefined) {
-    const section = sections[wholeNumber('section', first, 1, sections.length) - 1]
-    const rows = section ? await measure(section) : []
+    const section = sections[parseIntegerOption('section', first, 1, sections.length) - 1]
+    const rows = section ? await runSection(section) : []
     process.send?.(rows)
     return 0
   }
-  const rows: Row[] = []
-  for (const place of sections.keys()) rows.push(...(await measureApart(place + 1)))
-  const missed = rows.filter((row) => !isMet(row))
-  console.log(`\n${rows.length} numbers, ${plural(missed.length, 'goal')} missed`)
+  const rows: BenchResult[] = []
+  for (const index of sections.keys()) rows.push(...(await runSectionInChild(index + 1)))
+  const missed = rows.filter((row) => !meetsBenchTarget(row))
+  console.log(`\n${rows.length} numbers, ${formatCountWithNoun(missed.length, 'goal')} missed`)
   return rows.some(({ value, floor = -Infinity }) => value < floor) ? 1 : 0
 })

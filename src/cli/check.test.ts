@@ -5,8 +5,8 @@ import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vit
 import { testCases } from '../testing/test-cases.ts'
 import { fixturePath, hasTestData, testDataPath, testDataTitle } from '../testing/test-data.ts'
 import { sequentialEdn } from '../core/history-formats/testing/history-helpers.ts'
-import { check } from './check-history.ts'
-import { sim } from './simulate.ts'
+import { checkCommand } from './check-command.ts'
+import { simCommand } from './sim-command.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -18,32 +18,32 @@ beforeEach(() => {
 })
 afterEach(() => vi.restoreAllMocks())
 
-const fileOf = (text: string, name = 'mine.edn'): string => {
+const writeTempFile = (text: string, name = 'mine.edn'): string => {
   const file = join(folder, name)
   writeFileSync(file, text)
   return file
 }
-const complaint = (done: Promise<unknown>): Promise<string> =>
-  done.then(
+const getErrorMessage = (promise: Promise<unknown>): Promise<string> =>
+  promise.then(
     () => 'none',
     (error: Error) => error.message.split('\n')[0] ?? '',
   )
-interface Line {
+interface JsonResult {
   readonly id: string
   readonly holds: boolean | null
   readonly ms: number
   readonly why: string
 }
-const lines = async (...args: readonly string[]): Promise<readonly Line[]> => {
+const checkAsJson = async (...args: readonly string[]): Promise<readonly JsonResult[]> => {
   out = ''
-  await check([...args, '--json'])
+  await checkCommand([...args, '--json'])
   return out
     .trim()
     .split('\n')
-    .map((line) => JSON.parse(line) as Line)
+    .map((line) => JSON.parse(line) as JsonResult)
 }
 
-/** A write was acknowledged, and a later read does not see it. */
+/** A history in which a read misses an earlier acknowledged write. */
 const stale = `
 {:process 0, :type :invoke, :f :write, :value 1}
 {:process 0, :type :ok, :f :write, :value 1}
@@ -51,7 +51,7 @@ const stale = `
 {:process 1, :type :ok, :f :read, :value nil}`
 const fresh = stale.replace(':ok, :f :read, :value nil', ':ok, :f :read, :value 1')
 
-/** Two transactions that each miss what the other wrote: a write skew. */
+/** A write skew: two transactions that each miss the other's write. */
 const skew = `
 {:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:append :y 1]]}
 {:process 1, :type :invoke, :f :txn, :value [[:r :y nil] [:append :x 1]]}
@@ -60,31 +60,31 @@ const skew = `
 {:process 2, :type :invoke, :f :txn, :value [[:r :x nil] [:r :y nil]]}
 {:process 2, :type :ok, :f :txn, :value [[:r :x [1]] [:r :y [1]]]}`
 
-describe('the exit status', () => {
-  test('is 0 where all hold, 1 where one is violated', async () => {
-    expect(await check([fileOf(fresh)])).toBe(0)
-    expect(await check([fileOf(stale)])).toBe(1)
+describe('exit status', () => {
+  test('is 0 if all histories hold and 1 if one is violated', async () => {
+    expect(await checkCommand([writeTempFile(fresh)])).toBe(0)
+    expect(await checkCommand([writeTempFile(stale)])).toBe(1)
   })
 
-  test('is 3 where one is undecided and none violated', async () => {
+  test('is 3 if a history is undecided and none is violated', async () => {
     const twice = [0, 1].map(
       (process) => `{:process ${process} :type :invoke :f :txn :value [[:w :x 1]]}
         {:process ${process} :type :ok :f :txn :value [[:w :x 1]]}`,
     )
-    expect(await check([fileOf(twice.join(' '))])).toBe(3)
+    expect(await checkCommand([writeTempFile(twice.join(' '))])).toBe(3)
     expect(out).toContain('? mine.edn: undecided')
   })
 })
 
 describe('--json', () => {
-  test('prints a line for each history, alone with its evidence', async () => {
-    const [line] = await lines(fileOf(stale))
+  test('includes the evidence for a single history', async () => {
+    const [line] = await checkAsJson(writeTempFile(stale))
     expect(line).toMatchObject({ id: 'mine.edn', holds: false, culprit: '3' })
     expect(line?.ms).toBeGreaterThanOrEqual(0)
     expect(line?.why).toMatch(/\.$/)
   })
 
-  test('many histories in their order', async () => {
+  test('prints one line per history, in order', async () => {
     const history = (id: string, read: number | null) =>
       JSON.stringify({
         id,
@@ -95,16 +95,16 @@ describe('--json', () => {
           { p: 1, f: 'read', call: 2, ret: 3, out: read },
         ],
       })
-    const found = await lines(fileOf([history('a', 1), history('b', null)].join('\n'), 'mine.jsonl'))
-    expect(found.map(({ id, holds }) => [id, holds])).toEqual([
+    const results = await checkAsJson(writeTempFile([history('a', 1), history('b', null)].join('\n'), 'mine.jsonl'))
+    expect(results.map(({ id, holds }) => [id, holds])).toEqual([
       ['a', true],
       ['b', false],
     ])
-    expect(Object.keys(found[0] ?? {})).toEqual(['id', 'holds', 'ms', 'why', 'model', 'initial', 'assumed'])
+    expect(Object.keys(results[0] ?? {})).toEqual(['id', 'holds', 'ms', 'why', 'model', 'initial', 'assumed'])
   })
 
-  test('of transactions the anomalies, and the levels that they rule out', async () => {
-    const [line] = await lines(fileOf(skew))
+  test('lists anomalies and the isolation levels that they rule out', async () => {
+    const [line] = await checkAsJson(writeTempFile(skew))
     expect(line).toMatchObject({
       holds: false,
       anomalies: [{ type: 'G2-item', called: 'write skew', transactions: ['T2', 'T1'] }],
@@ -113,120 +113,126 @@ describe('--json', () => {
   })
 })
 
-describe('people read', () => {
-  test('the verdict first, then why, then where', async () => {
-    await check([fileOf(stale)])
+describe('text output', () => {
+  test('prints the verdict, the reason and the offending operation', async () => {
+    await checkCommand([writeTempFile(stale)])
     expect(out).toMatch(/^✗ mine\.edn: not linearizable\n.+\.\nregister, 2 operations, .+ ms\n/)
     expect(out).toContain('→  line 4 – 5  process 1  read → nothing')
   })
 
-  test('of a long order only the end', async () => {
+  test('truncates a long order to its last rows', async () => {
     const writes = Array.from(
       { length: 30 },
       (_, i) =>
         `{:process 0, :type :invoke, :f :write, :value ${i + 2}} {:process 0, :type :ok, :f :write, :value ${i + 2}}`,
     )
-    await check([fileOf(writes.join('\n') + stale)])
+    await checkCommand([writeTempFile(writes.join('\n') + stale)])
     expect(out).toContain('without the call marked →: the last 20 of 31 (--all lists them)\n')
     expect(out).toContain('line 31 – 32  process 0  write 1')
     expect(out).not.toContain('process 0  write 11\n')
   })
 
-  test('each anomaly by its name, and its transactions', async () => {
-    await check([fileOf(skew)])
+  test('names each anomaly and lists its transactions', async () => {
+    await checkCommand([writeTempFile(skew)])
     expect(out).toContain('✗ mine.edn: an anomaly')
     expect(out).toMatch(/\n {2}G2-item \(write skew\) {2}.+/)
     expect(out).toContain('T1  line 2 – 4  process 0  reads x = [], appends y = 1')
   })
 
-  test('of many anomalies one of each kind, and their count; all when asked for', async () => {
-    const did = (value: string) =>
+  test('groups anomalies by kind unless --all is given', async () => {
+    const completedOp = (value: string) =>
       `{:process 0, :type :invoke, :value ${value}} {:process 0, :type :ok, :value ${value}}`
-    const garbage = 'abcdefghij'.split('').map((key) => `${did(`[[:w :${key} 1]]`)} ${did(`[[:r :${key} 9]]`)}`)
-    const file = fileOf([...garbage, did('[[:w :z 1]]'), did('[[:r :z 1] [:r :z nil]]')].join('\n'))
-    await check([file, '--initial', 'nil'])
+    const garbage = 'abcdefghij'
+      .split('')
+      .map((key) => `${completedOp(`[[:w :${key} 1]]`)} ${completedOp(`[[:r :${key} 9]]`)}`)
+    const file = writeTempFile(
+      [...garbage, completedOp('[[:w :z 1]]'), completedOp('[[:r :z 1] [:r :z nil]]')].join('\n'),
+    )
+    await checkCommand([file, '--initial', 'nil'])
     expect(out).toContain('✗ mine.edn: 12 anomalies\nGarbage read: ')
     expect(out).toContain('unwritten-read (garbage read) × 10')
     expect(out.match(/although nobody wrote it/g)).toHaveLength(2)
     expect(out).toContain('\n--all lists every one of them')
     out = ''
-    await check([file, '--initial', 'nil', '--all'])
+    await checkCommand([file, '--initial', 'nil', '--all'])
     expect(out.match(/although nobody wrote it/g)).toHaveLength(11)
   })
 
-  test('of very many histories how it went, and the worst of them', async () => {
+  test('prints only totals and unexpected results for many histories', async () => {
     const rows = Array.from(
       { length: 200 },
       (_, i) =>
         `{"id":"h${i}","expected":"${i === 7 ? 'illegal' : 'ok'}","ops":[{"p":0,"f":"write","call":0,"ret":1,"v":1}]}`,
     )
-    const file = fileOf(rows.join('\n'), 'mine.jsonl')
-    await check([file])
+    const file = writeTempFile(rows.join('\n'), 'mine.jsonl')
+    await checkCommand([file])
     expect(out).toMatch(
       /^200 histories: 200 hold, .*\n\n✓ h7 .* \(expected: illegal\)\n\n--all lists all 200 histories\.\n$/,
     )
     out = ''
-    await check([file, '--all'])
+    await checkCommand([file, '--all'])
     expect(out.match(/^✓/gm)).toHaveLength(200)
   })
 
-  test('what a file holds as text, not as orders to the terminal', async () => {
-    await check([fileOf(stale.replaceAll('process 1', 'process "\u001b[2Jme"'))])
+  test('escapes terminal control characters from the file', async () => {
+    await checkCommand([writeTempFile(stale.replaceAll('process 1', 'process "\u001b[2Jme"'))])
     expect(out).toContain("\\u001b[2Jme's read")
     expect(out).not.toContain('\u001b')
   })
 
-  test('of many histories a row each, and how many came out as expected', async () => {
+  test('prints a row per history and counts the expected results', async () => {
     const write = '"ops":[{"p":0,"f":"write","call":0,"ret":1,"v":1}]'
     const text = `{"id":"a","expected":"ok",${write}}\n{"id":"b","expected":"illegal",${write}}\n{"id":"c","expected":"ok","ops":[]}`
-    await check([fileOf(text, 'mine.jsonl')])
+    await checkCommand([writeTempFile(text, 'mine.jsonl')])
     expect(out).toMatch(/^✓ a {2}register, 1 operation, .+ ms\n✓ b {2}.+ \(expected: illegal\)\n\? c {2}/)
     expect(out).toContain('3 histories: 2 hold, 0 violated, 1 undecided; 1 of 2 as expected')
   })
 
-  test('a count of 1 in the singular', async () => {
-    await check([fileOf(sequentialEdn('write 1'))])
+  test('uses the singular for a count of 1', async () => {
+    await checkCommand([writeTempFile(sequentialEdn('write 1'))])
     expect(out).toContain('register, 1 operation, ')
-    await sim(['E3', '--seeds', '1'])
+    await simCommand(['E3', '--seeds', '1'])
     expect(out).not.toMatch(/\b1 (runs|operations)/)
   })
 })
 
-describe('what nobody says', () => {
-  test('--initial: what was there at first', async () => {
-    const file = fileOf(stale.replace(/^.*0.*$/gm, '').replace(':ok, :f :read, :value nil', ':ok, :f :read, :value 7'))
-    expect(await check([file])).toBe(3)
+describe('overriding assumptions', () => {
+  test('--initial sets the initial value', async () => {
+    const file = writeTempFile(
+      stale.replace(/^.*0.*$/gm, '').replace(':ok, :f :read, :value nil', ':ok, :f :read, :value 7'),
+    )
+    expect(await checkCommand([file])).toBe(3)
     expect(out).toContain('It is linearizable if the register started with 7 (--initial 7).\n')
     expect(out).toContain(
       'Assumed: register, since it is read and written (else --model NAME); at first nil (else --initial VALUE).\n',
     )
-    expect(await check([file, '--initial', 'nil'])).toBe(1)
-    expect(await check([file, '--initial', '7'])).toBe(0)
-    expect(await check([file, '--initial', 'any'])).toBe(0)
-    expect(await check([fileOf(fresh), '--initial', 'nil'])).toBe(0)
+    expect(await checkCommand([file, '--initial', 'nil'])).toBe(1)
+    expect(await checkCommand([file, '--initial', '7'])).toBe(0)
+    expect(await checkCommand([file, '--initial', 'any'])).toBe(0)
+    expect(await checkCommand([writeTempFile(fresh), '--initial', 'nil'])).toBe(0)
   })
 
-  test('--model: what the operations are about', async () => {
-    const file = fileOf(skew.replaceAll(':append', ':w').replaceAll('[]', 'nil').replaceAll('[1]', '1'))
-    expect((await lines(file, '--model', 'multi-register'))[0]?.why).not.toContain('anomal')
-    expect((await lines(file))[0]).toHaveProperty('anomalies')
+  test('--model selects the data model', async () => {
+    const file = writeTempFile(skew.replaceAll(':append', ':w').replaceAll('[]', 'nil').replaceAll('[1]', '1'))
+    expect((await checkAsJson(file, '--model', 'multi-register'))[0]?.why).not.toContain('anomal')
+    expect((await checkAsJson(file))[0]).toHaveProperty('anomalies')
   })
 })
 
-describe('bad input is one error, and nothing on standard output', () => {
+describe('bad input gives one error and no output', () => {
   test.each([
     [[], 'Found no argument; expected a history file.'],
     [['no-such-file'], "'no-such-file' is no file; expected one with a history"],
     [['x', '--modle', 'kv'], "Unknown option '--modle'"],
     [['x', '--model', 'kvs'], "--model: found 'kvs'; expected one of register,"],
   ])('%j', async (args, expected) => {
-    expect(await complaint(check(args))).toContain(expected)
+    expect(await getErrorMessage(checkCommand(args))).toContain(expected)
     expect(out).toBe('')
   })
 
-  test('though histories before it are in order', async () => {
-    const file = fileOf('{"ops":[]}\n{"ops":[{}]}', 'mine.jsonl')
-    expect(await complaint(check([file]))).toBe(
+  test('prints nothing even if earlier histories are valid', async () => {
+    const file = writeTempFile('{"ops":[]}\n{"ops":[{}]}', 'mine.jsonl')
+    expect(await getErrorMessage(checkCommand([file]))).toBe(
       `${file}, line 2, column 9: found no call; expected the place of its invocation, a number`,
     )
     expect(out).toBe('')
@@ -237,71 +243,81 @@ describe('several files', () => {
   const results = '{:workload {:valid? false, :failures [0]}, :valid? false}'
 
   test('skips and names a file that is not a history', async () => {
-    expect(await check([fileOf(results, 'results.edn'), fileOf(stale)])).toBe(1)
+    expect(await checkCommand([writeTempFile(results, 'results.edn'), writeTempFile(stale)])).toBe(1)
     expect(out).toMatch(/^✗ mine\.edn: not linearizable\n[^]*\nSkipped: .*results\.edn, line 1/)
-    expect(await check([fileOf(fresh), fileOf('{"valid":true}', 'results.json'), fileOf('hi', 'a.txt')])).toBe(0)
+    expect(
+      await checkCommand([
+        writeTempFile(fresh),
+        writeTempFile('{"valid":true}', 'results.json'),
+        writeTempFile('hi', 'a.txt'),
+      ]),
+    ).toBe(0)
   })
 
   test('does not exit with 0 if a damaged history was skipped', async () => {
-    const damaged = fileOf(`${fresh}\n{:process`, 'damaged.edn')
-    expect(await check([fileOf(fresh), damaged])).toBe(2)
+    const damaged = writeTempFile(`${fresh}\n{:process`, 'damaged.edn')
+    expect(await checkCommand([writeTempFile(fresh), damaged])).toBe(2)
     expect(out).toContain('✓ mine.edn')
-    expect(await check([fileOf(stale), damaged])).toBe(1)
+    expect(await checkCommand([writeTempFile(stale), damaged])).toBe(1)
   })
 
-  test('recognizes a history that is damaged in its first operation, and a JSON file that is not one', async () => {
-    expect(await check([fileOf(fresh), fileOf('{:process 0 :type :invoke :f :wri', 'cut.edn')])).toBe(2)
-    expect(await check([fileOf(fresh), fileOf('{"type":"module"}', 'package.json')])).toBe(0)
+  test('tells a history damaged in its first operation from a JSON file that is no history', async () => {
+    expect(
+      await checkCommand([writeTempFile(fresh), writeTempFile('{:process 0 :type :invoke :f :wri', 'cut.edn')]),
+    ).toBe(2)
+    expect(await checkCommand([writeTempFile(fresh), writeTempFile('{"type":"module"}', 'package.json')])).toBe(0)
   })
 
   test('prints the explanation of a history on its own line', async () => {
-    await check([fileOf(fresh, 'a.edn'), fileOf(stale, 'b.edn')])
+    await checkCommand([writeTempFile(fresh, 'a.edn'), writeTempFile(stale, 'b.edn')])
     expect(out).toMatch(/^✗ b\.edn .* ms\n {4}process 1/m)
   })
 
   test('checks the files of a directory', async () => {
     mkdirSync(join(folder, 'store/node-logs'), { recursive: true })
-    fileOf(results, 'store/results.edn')
-    fileOf(stale, 'store/history.edn')
-    expect(await check([join(folder, 'store')])).toBe(1)
+    writeTempFile(results, 'store/results.edn')
+    writeTempFile(stale, 'store/history.edn')
+    expect(await checkCommand([join(folder, 'store')])).toBe(1)
     expect(out.match(/^Skipped: /gm)).toHaveLength(2)
   })
 
   test('reports an error if no file is a history', async () => {
-    expect(await complaint(check([fileOf(results), fileOf('hi', 'a.txt')]))).toContain('without :type')
+    expect(await getErrorMessage(checkCommand([writeTempFile(results), writeTempFile('hi', 'a.txt')]))).toContain(
+      'without :type',
+    )
   })
 })
 
 test('prints exact values and tells keys from values', async () => {
-  await check([fileOf(sequentialEdn('write [0 :a]', 'read [0 nil] -> [0 "a"]')), '--initial', '{:b 1}'])
+  await checkCommand([writeTempFile(sequentialEdn('write [0 :a]', 'read [0 nil] -> [0 "a"]')), '--initial', '{:b 1}'])
   expect(out).toContain('process 0  key 0 = :a')
   expect(out).toContain('process 0  read key 0 → "a"')
   expect(out).toContain('\nNote: Each :value is read as a key and a value')
-  const [line] = await lines(fileOf(sequentialEdn('read nil -> :a')))
+  const [line] = await checkAsJson(writeTempFile(sequentialEdn('read nil -> :a')))
   expect(line).toMatchObject({ holds: null, holdsIf: { value: { edn: ':a' } } })
 })
 
 test("accepts Maelstrom's workload names, which imply an empty initial state", async () => {
-  const file = fileOf(sequentialEdn('read [0 nil] -> [0 3]'))
-  expect(await check([file])).toBe(3)
-  expect(await check([file, '--model', 'lin-kv'])).toBe(1)
-  expect(await check([fileOf(sequentialEdn('generate nil -> 1', 'generate nil -> 1'))])).toBe(1)
+  const file = writeTempFile(sequentialEdn('read [0 nil] -> [0 3]'))
+  expect(await checkCommand([file])).toBe(3)
+  expect(await checkCommand([file, '--model', 'lin-kv'])).toBe(1)
+  expect(await checkCommand([writeTempFile(sequentialEdn('generate nil -> 1', 'generate nil -> 1'))])).toBe(1)
   expect(out).toContain("✗ mine.edn: invalid by Maelstrom's rule")
 })
 
 describe('sim --history', () => {
-  test('gives what check reads, as JSON and as EDN', async () => {
+  test('exports JSON and EDN that check can read', async () => {
     for (const format of ['json', 'edn']) {
       out = ''
-      await sim(['E3', '--history', format])
-      const file = fileOf(out, `run.${format}`)
-      expect(await check([file])).toBe(0)
+      await simCommand(['E3', '--history', format])
+      const file = writeTempFile(out, `run.${format}`)
+      expect(await checkCommand([file])).toBe(0)
       expect(out).toMatch(/register, \d+ operations/)
     }
   })
 
-  test('and a log for ShiViz', async () => {
-    await sim(['E3', '--history', 'shiviz'])
+  test('exports a ShiViz log', async () => {
+    await simCommand(['E3', '--history', 'shiviz'])
     expect(out).toMatch(/^\(\?<host>.*\n\nS1 \{"S1":1\}\n0 ms: S1 starts\.\n/)
   })
 
@@ -309,8 +325,8 @@ describe('sim --history', () => {
     [['--history', 'jsn'], "--history: found 'jsn'; expected one of edn, json, shiviz. Did you mean json?"],
     [['--history', 'edn', '--json'], '--history: found with --seeds, --trace or --json; expected it without them'],
     [['--history', 'edn', '--seeds', '2'], '--history: found with --seeds, --trace or --json'],
-  ])('refuses %j', async (args, expected) => {
-    expect(await complaint(sim(['E3', ...args]))).toContain(expected)
+  ])('rejects %j', async (args, expected) => {
+    expect(await getErrorMessage(simCommand(['E3', ...args]))).toContain(expected)
     expect(out).toBe('')
   })
 })
@@ -344,7 +360,7 @@ describe('recorded histories', () => {
         'bad-analysis.edn': 1,
       }).map(([id, status]) => ({ id, path: external(`raw/${id}`), status })),
     async ({ path, status }) => {
-      expect(await check([path])).toBe(status)
+      expect(await checkCommand([path])).toBe(status)
     },
   )
 
@@ -359,15 +375,15 @@ describe('recorded histories', () => {
         count,
       })),
     async ({ path, count }) => {
-      await check([path])
+      await checkCommand([path])
       expect(out).toContain(`${count} of ${count} as expected`)
     },
   )
 
   describe.skipIf(!hasTestData())(testDataTitle('hard.jsonl'), () => {
-    test('an answer or none within two seconds each', async () => {
-      const found = await lines(external('hard.jsonl'))
-      expect(found.every(({ ms }) => ms < 2000)).toBe(true)
+    test('checks each history within two seconds', async () => {
+      const results = await checkAsJson(external('hard.jsonl'))
+      expect(results.every(({ ms }) => ms < 2000)).toBe(true)
     })
   })
 })

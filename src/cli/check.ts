@@ -1,4 +1,4 @@
-import { runProgram } from './command.ts'
-import { check } from './check-history.ts'
+import { runCli } from './command.ts'
+import { checkCommand } from './check-command.ts'
 
-await runProgram(check)
+await runCli(checkCommand)

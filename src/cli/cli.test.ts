@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import type { Report } from './report.ts'
+import type { RunReport } from './sim-json-output.ts'
 import { encodeLinkFormatA } from '../runtime/share-link/run-link.ts'
 import type { BatchTotals } from '../runtime/batch/totals.ts'
-import { sim } from './simulate.ts'
-import { link } from './link-command.ts'
+import { simCommand } from './sim-command.ts'
+import { linkCommand } from './link-command.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -21,7 +21,7 @@ beforeEach(() => {
 })
 afterEach(() => vi.restoreAllMocks())
 
-/** A scenario of its own: a leader comes, takes a write, and dies. */
+/** A minimal Raft scenario in which a leader is elected, accepts a write and crashes. */
 const tiny = {
   v: 1,
   id: 'tiny',
@@ -41,25 +41,25 @@ const tiny = {
     { measure: 'ok', min: 1, max: 1 },
   ],
 }
-const fileOf = (content: unknown): string => {
+const writeScenarioFile = (content: unknown): string => {
   const file = join(folder, 'scenario.json')
   writeFileSync(file, typeof content === 'string' ? content : JSON.stringify(content))
   return file
 }
-const json = async (args: readonly string[]): Promise<unknown> => {
+const runAsJson = async (args: readonly string[]): Promise<unknown> => {
   out = ''
-  await sim([...args, '--json'])
+  await simCommand([...args, '--json'])
   return JSON.parse(out)
 }
-const complaint = (done: Promise<unknown>): Promise<string> =>
-  done.then(
+const getErrorMessage = (promise: Promise<unknown>): Promise<string> =>
+  promise.then(
     () => 'none',
     (error: Error) => error.message.split('\n')[0] ?? '',
   )
 
 describe('sim --json', () => {
-  test('prints one object of the agreed shape', async () => {
-    const report = (await json([fileOf(tiny)])) as Report
+  test('prints one object with the documented keys', async () => {
+    const report = (await runAsJson([writeScenarioFile(tiny)])) as RunReport
     expect(Object.keys(report)).toEqual([
       'scenario',
       'protocol',
@@ -85,35 +85,35 @@ describe('sim --json', () => {
     expect(leader?.data).toEqual([expect.objectContaining({ key: 'x', value: 1, state: 'committed' })])
   })
 
-  test('the same twice, another seed another run', async () => {
-    const file = fileOf(tiny)
-    const first = (await json([file])) as Report
-    expect(await json([file])).toEqual(first)
-    const other = (await json([file, '--seed', '4'])) as Report
+  test('is deterministic per seed and differs between seeds', async () => {
+    const file = writeScenarioFile(tiny)
+    const first = (await runAsJson([file])) as RunReport
+    expect(await runAsJson([file])).toEqual(first)
+    const other = (await runAsJson([file, '--seed', '4'])) as RunReport
     expect(other).toMatchObject({ seed: 4 })
     expect(other.checksum).not.toBe(first.checksum)
   })
 
-  test('--seeds counts verdicts and spreads measures', async () => {
-    const report = (await json([fileOf(tiny), '--seeds', '5'])) as BatchTotals
+  test('--seeds prints verdict counts and metric statistics', async () => {
+    const report = (await runAsJson([writeScenarioFile(tiny), '--seeds', '5'])) as BatchTotals
     expect(report.runs).toBe(5)
     expect(report.verdicts[0]).toEqual({ check: 'one-leader-per-term', held: 5, broke: 0, undecided: 0 })
     expect(report.measures['ok']).toEqual({ min: 1, mean: 1, median: 1, p95: 1, max: 1 })
   })
 
-  test('a variant with a price shows both sides of it', async () => {
-    const report = (await json(['f2', '--variant', 'FIXED'])) as Report
+  test('includes the cost of a variant', async () => {
+    const report = (await runAsJson(['f2', '--variant', 'FIXED'])) as RunReport
     expect(report).toMatchObject({ variant: 'fixed', price: { name: 'ackLatencyMs', unit: 'ms' } })
   })
 
-  test('--trace adds every event', async () => {
-    const report = (await json([fileOf(tiny), '--trace'])) as Report & { trace: unknown[] }
+  test('--trace includes the trace events', async () => {
+    const report = (await runAsJson([writeScenarioFile(tiny), '--trace'])) as RunReport & { trace: unknown[] }
     expect(report.trace.at(0)).toMatchObject({ id: 0, at: 0, kind: 'start', node: 'n1' })
   })
 })
 
-test('without --json people read sentences', async () => {
-  expect(await sim([fileOf(tiny), '--trace'])).toBe(0)
+test('prints readable text without --json', async () => {
+  expect(await simCommand([writeScenarioFile(tiny), '--trace'])).toBe(0)
   expect(out).toContain('   0.000 ms  S1 starts.\n')
   expect(out).toContain('\ntiny · Tiny\nraft, seed 3, 2,000 ms, ')
   expect(out).toMatch(/\n {2}✓ {2}one-leader-per-term {2,}It held/)
@@ -141,39 +141,41 @@ describe('a check that cannot read the data of a program', () => {
       },
     ],
     [1, 'no lost write is expected', { expect: [{ measure: 'ackedLost', max: 0 }] }],
-  ])('gives status %i if %s', async (status, _, more) => {
-    const file = fileOf({ ...unreadable, ...more })
-    expect([await sim([file]), await sim([file, '--seeds', '2'])]).toEqual([status, status])
+  ])('gives status %i if %s', async (status, _, overrides) => {
+    const file = writeScenarioFile({ ...unreadable, ...overrides })
+    expect([await simCommand([file]), await simCommand([file, '--seeds', '2'])]).toEqual([status, status])
     expect(out).toMatch(/acked-writes-survive +On n\d at [\d.]+ ms, disk.notes\[x\] is a number/)
     expect(out).toMatch(/acked-writes-survive +held 0, broke 0, undecided 2/)
   })
 
   test('does not meet a limit on the share of violations', async () => {
     const rarely = { check, holds: false, over: { seeds: 2, share: [0, 0.1] } }
-    expect(await sim([fileOf({ ...unreadable, expect: [rarely] }), '--seeds', '2'])).toBe(3)
+    expect(await simCommand([writeScenarioFile({ ...unreadable, expect: [rarely] }), '--seeds', '2'])).toBe(3)
   })
 
-  test('is named by a search that finds nothing', async () => {
+  test('is named in the output of a search that finds nothing', async () => {
     const program = { v: 1, text: text.replace("holds('notes')", '') }
-    expect(await sim([fileOf({ ...unreadable, program }), '--find', '2'])).toBe(3)
+    expect(await simCommand([writeScenarioFile({ ...unreadable, program }), '--find', '2'])).toBe(3)
     expect(out).toContain('could not check “Acknowledged writes survive”. The program does not call holds()')
   })
 })
 
-describe('the exit status', () => {
-  test('is 1 where an expectation is not met', async () => {
-    const file = fileOf({ ...tiny, expect: [{ measure: 'ok', min: 2 }] })
-    expect(await sim([file])).toBe(1)
+describe('exit status', () => {
+  test('is 1 if an expectation is not met', async () => {
+    const file = writeScenarioFile({ ...tiny, expect: [{ measure: 'ok', min: 2 }] })
+    expect(await simCommand([file])).toBe(1)
     expect(out).toContain('✗  ok: expected at least 2, came 1')
-    expect(await sim([file, '--seeds', '2'])).toBe(1)
+    expect(await simCommand([file, '--seeds', '2'])).toBe(1)
   })
 
-  test('of a run with another end is 0: nothing is expected of it', async () => {
-    expect(await sim([fileOf({ ...tiny, expect: [{ measure: 'ok', min: 2 }] }), '--until', '900.5'])).toBe(0)
+  test('is 0 with --until, which disables expectations', async () => {
+    expect(
+      await simCommand([writeScenarioFile({ ...tiny, expect: [{ measure: 'ok', min: 2 }] }), '--until', '900.5']),
+    ).toBe(0)
   })
 })
 
-describe('bad input is one error that says what was found and what would be right', () => {
+describe('bad input gives one error with the found and expected value', () => {
   test.each([
     [[], 'Found 0 arguments; expected one scenario id, file or link.'],
     [['F2', '--variant', 'fixt'], "--variant: F2 has no variant 'fixt'; it has fixed"],
@@ -184,19 +186,21 @@ describe('bad input is one error that says what was found and what would be righ
     [['F2', '--colour'], "Unknown option '--colour'."],
     [['#Axyz12345'], 'The link'],
   ])('%j', async (args, expected) => {
-    expect(await complaint(sim(args))).toContain(expected)
+    expect(await getErrorMessage(simCommand(args))).toContain(expected)
     expect(out).toBe('')
   })
 
-  test('an unknown scenario lists what there is and suggests the nearest', async () => {
-    expect(await complaint(sim(['F22']))).toMatch(/^'F22' is no scenario, file or link\. Did you mean F2\?$/)
-    expect(await complaint(sim(['E7']))).toMatch(/Did you mean E6\?$/)
-    expect(await complaint(sim(['cap']))).toMatch(/There are the scenarios A1, .*, L2$/)
+  test('suggests the closest id for an unknown scenario, or lists all ids', async () => {
+    expect(await getErrorMessage(simCommand(['F22']))).toMatch(
+      /^'F22' is no scenario, file or link\. Did you mean F2\?$/,
+    )
+    expect(await getErrorMessage(simCommand(['E7']))).toMatch(/Did you mean E6\?$/)
+    expect(await getErrorMessage(simCommand(['cap']))).toMatch(/There are the scenarios A1, .*, L2$/)
   })
 
-  test('a file that is no JSON', async () => {
-    const file = fileOf('{ "v": 1,\n  "id": }')
-    expect(await complaint(sim([file]))).toBe(
+  test('reports the position of a JSON syntax error', async () => {
+    const file = writeScenarioFile('{ "v": 1,\n  "id": }')
+    expect(await getErrorMessage(simCommand([file]))).toBe(
       `${file}, line 2, column 9: this is not JSON: found '}'; expected a value`,
     )
   })
@@ -206,103 +210,108 @@ describe('bad input is one error that says what was found and what would be righ
     [{ ...tiny, colour: 'red' }, 'colour: found the unknown field "colour"'],
     [{ ...tiny, script: [{ atMs: 5, do: 'crash', node: 'n9' }] }, 'script[0].node: found the unknown node "n9"'],
     [{ ...tiny, protocol: 'rafd' }, 'protocol: found "rafd"; expected one of'],
-  ])('a scenario that cannot be: %#', async (scenario, expected) => {
-    expect(await complaint(sim([fileOf(scenario)]))).toContain(expected)
+  ])('reports the invalid field of a scenario: %#', async (scenario, expected) => {
+    expect(await getErrorMessage(simCommand([writeScenarioFile(scenario)]))).toContain(expected)
   })
 })
 
-test('what may never end is refused; another end that somebody asks for is awaited', async () => {
-  const rush = { ...tiny, workload: [{ every: 1, op: 'write', key: 'x', client: 'c1' }], expect: [] }
-  const endless = fileOf({ ...rush, endMs: 1e12 })
+test('rejects unbounded runs unless --until is given', async () => {
+  const flood = { ...tiny, workload: [{ every: 1, op: 'write', key: 'x', client: 'c1' }], expect: [] }
+  const endless = writeScenarioFile({ ...flood, endMs: 1e12 })
   for (const args of [[endless], [endless, '--seeds', '2']]) {
-    expect(await complaint(sim(args))).toMatch(/^workload\[0\]: found 1000000000000 requests up to here; expected/)
+    expect(await getErrorMessage(simCommand(args))).toMatch(
+      /^workload\[0\]: found 1000000000000 requests up to here; expected/,
+    )
   }
-  expect(await sim([endless, '--until', '10001'])).toBe(0)
-  expect(await complaint(sim([fileOf({ ...tiny, endMs: 1e12 })]))).toMatch(
+  expect(await simCommand([endless, '--until', '10001'])).toBe(0)
+  expect(await getErrorMessage(simCommand([writeScenarioFile({ ...tiny, endMs: 1e12 })]))).toMatch(
     /^endMs: found 1000000000000, and more than 100000 steps until then/,
   )
 })
 
-test('what a file or a link holds never reaches the terminal as a command', async () => {
-  const odd = 'x\u001b[2J'
-  const file = fileOf({ ...tiny, workload: [{ atMs: 800, client: 'c1', op: 'write', key: 'x', value: odd }] })
-  await sim([file, '--trace'])
-  await link(['encode', file])
-  await link(['decode', out.trim().split('\n').at(-1) ?? ''])
+test('escapes terminal control characters from files and links', async () => {
+  const escapeSequence = 'x\u001b[2J'
+  const file = writeScenarioFile({
+    ...tiny,
+    workload: [{ atMs: 800, client: 'c1', op: 'write', key: 'x', value: escapeSequence }],
+  })
+  await simCommand([file, '--trace'])
+  await linkCommand(['encode', file])
+  await linkCommand(['decode', out.trim().split('\n').at(-1) ?? ''])
   expect(out).toContain('x\\u001b[2J')
   const title = 'Tiny\n  ✓  acked-writes-survive  It held \u202eto the end'
-  await sim([fileOf({ ...tiny, title })])
+  await simCommand([writeScenarioFile({ ...tiny, title })])
   expect(out).toContain('tiny · Tiny\\n  ✓  acked')
-  for (const sign of ['\u001b', '\u202e']) expect(out + err).not.toContain(sign)
+  for (const char of ['\u001b', '\u202e']) expect(out + err).not.toContain(char)
 })
 
 describe('link', () => {
-  const encoded = async (name: string): Promise<string> => {
+  const encodeLink = async (name: string): Promise<string> => {
     out = ''
-    await link(['encode', name])
+    await linkCommand(['encode', name])
     return out.trim()
   }
 
-  test('a preset is named, and plays the same run', async () => {
-    const text = await encoded('F2')
+  test('encodes a preset by id, and the link replays the same run', async () => {
+    const text = await encodeLink('F2')
     expect(text).toMatch(/^#A[\w-]{8,20}$/)
-    expect(await json([`https://example.org/${text}`])).toEqual(await json(['F2']))
+    expect(await runAsJson([`https://example.org/${text}`])).toEqual(await runAsJson(['F2']))
     expect(err).toBe('')
   })
 
-  test('whoever opens a link to another run is told, unless its protocol was of version 1', async () => {
-    const linkOf = (protocolVersion: number) =>
+  test('warns about a checksum mismatch, except for protocol version 1', async () => {
+    const makeLink = (protocolVersion: number) =>
       encodeLinkFormatA({ base: { preset: 'F2' }, edits: {}, protocolVersion, checksum: 'AAAA' })
-    await sim([linkOf(2)])
+    await simCommand([makeLink(2)])
     expect(err).toMatch(/^This is not the run that was shared \(checksum AAAA, now \w{4}\)/)
     err = ''
-    await sim([linkOf(1)])
-    await link(['decode', linkOf(1)])
+    await simCommand([makeLink(1)])
+    await linkCommand(['decode', makeLink(1)])
     expect(err).toBe('F2\n')
   })
 
-  test('a file goes along whole; what decode prints is a file again', async () => {
-    const text = await encoded(fileOf(tiny))
+  test('round-trips a scenario file through encode and decode', async () => {
+    const text = await encodeLink(writeScenarioFile(tiny))
     out = ''
-    await link(['decode', text])
+    await linkCommand(['decode', text])
     expect(JSON.parse(out)).toMatchObject(tiny)
-    expect(await encoded(fileOf(out))).toBe(text)
+    expect(await encodeLink(writeScenarioFile(out))).toBe(text)
   })
 
-  test('a run that may never end is refused, as on the page', async () => {
+  test('rejects a scenario that exceeds the step budget', async () => {
     const endless = { ...tiny, endMs: 1e12 }
-    expect(await complaint(link(['encode', fileOf(endless)]))).toMatch(
+    expect(await getErrorMessage(linkCommand(['encode', writeScenarioFile(endless)]))).toMatch(
       /^endMs: found 1000000000000, and more than \d+ steps until then/,
     )
   })
 
   test.each([[[]], [['encode']], [['turn', 'F2']], [['decode', 'F2']], [['encode', 'F2', 'F3']]])(
-    'refuses %j',
+    'rejects %j',
     async (args) => {
-      expect(await complaint(link(args))).toMatch(/^Found '.*'; expected/)
+      expect(await getErrorMessage(linkCommand(args))).toMatch(/^Found '.*'; expected/)
     },
   )
 })
 
 describe('sim --find', () => {
-  test('prints a scenario that breaks without the rule, ready for sim, and tells its story beside it', async () => {
-    expect(await sim([fileOf(tiny), '--without', 'majority-to-commit', '--find', '60'])).toBe(0)
+  test('prints a runnable counterexample to stdout and its explanation to stderr', async () => {
+    expect(await simCommand([writeScenarioFile(tiny), '--without', 'majority-to-commit', '--find', '60'])).toBe(0)
     expect(err).toContain('With the rule on, the same story does not break it.')
-    const found = fileOf(out)
-    expect(await json([found])).toMatchObject({
+    const found = writeScenarioFile(out)
+    expect(await runAsJson([found])).toMatchObject({
       verdicts: expect.arrayContaining([expect.objectContaining({ holds: false })]),
     })
-    expect(await sim([found])).toBe(0)
-    expect(await sim([found, '--variant', 'fixed'])).toBe(0)
+    expect(await simCommand([found])).toBe(0)
+    expect(await simCommand([found, '--variant', 'fixed'])).toBe(0)
   })
 
-  test('says how much was tried where nothing is found', async () => {
-    expect(await sim([fileOf(tiny), '--find', '5'])).toBe(3)
+  test('reports the number of runs if nothing is found', async () => {
+    expect(await simCommand([writeScenarioFile(tiny), '--find', '5'])).toBe(3)
     expect(out).toContain('5 runs, and nothing found')
   })
 
-  test('a rule that there is not is answered with the nearest', async () => {
-    await expect(sim(['F1', '--without', 'vote-durable', '--find', '5'])).rejects.toThrow(
+  test('suggests the closest id for an unknown rule', async () => {
+    await expect(simCommand(['F1', '--without', 'vote-durable', '--find', '5'])).rejects.toThrow(
       'Did you mean vote-is-durable?',
     )
   })

@@ -4,59 +4,58 @@ import { ScenarioError } from '../core/engine/errors.ts'
 import { HistoryError } from '../core/history-formats/error.ts'
 import { LinkError } from '../runtime/share-link/error.ts'
 
-/** What was typed cannot be understood. */
 export class UsageError extends Error {
   override readonly name = 'UsageError'
 }
 
-/** All is as it should be · something is not · bad input · nobody can tell. */
+/** The process exit code: 0 for success, 1 for a failed check, 2 for bad input, 3 for undecided. */
 export type ExitStatus = 0 | 1 | 2 | 3
 
 const isBadInput = (error: unknown): error is Error =>
   [UsageError, ScenarioError, LinkError, HistoryError].some((kind) => error instanceof kind)
 
-/** What a file or a link holds is text, whatever a terminal would make of it: commands, and letters that turn others around. */
-const printable = (text: string): string =>
+/** Escapes control and bidirectional override characters, so that untrusted text cannot affect the terminal. */
+const escapeControlChars = (text: string): string =>
   text.replaceAll(
     /(?![\n\t])[\p{Cc}\u202A-\u202E\u2066-\u2069]/gu,
     (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
 
-/** No text in it makes a line of its own. */
-const onOneLine = (line: string): string => line.replaceAll('\n', '\\n')
+/** Escapes newlines, so that untrusted text cannot forge a line of output. */
+const escapeNewlines = (line: string): string => line.replaceAll('\n', '\\n')
 
-/** Text of several lines in a format of its own, as JSON, on standard output. */
-export const printWhole = (text: string): void => console.log(printable(text))
+/** Prints preformatted multi-line text, such as JSON, to stdout with control characters escaped. */
+export const printText = (text: string): void => console.log(escapeControlChars(text))
 
-export const print = (lines: readonly string[]): void => printWhole(lines.map(onOneLine).join('\n'))
+export const printLines = (lines: readonly string[]): void => printText(lines.map(escapeNewlines).join('\n'))
 
-/** On standard error. */
-export const complain = (line: string): void => console.error(printable(onOneLine(line)))
+/** Prints one escaped line to stderr. */
+export const printError = (line: string): void => console.error(escapeControlChars(escapeNewlines(line)))
 
-/** Runs a program with the arguments it was given. Bad input is one message on standard error, and nothing on standard output. */
-export async function runProgram(main: (args: readonly string[]) => Promise<ExitStatus>): Promise<void> {
-  // Whoever reads may stop early (`| head`): that is no error of ours.
+/** Runs a CLI command and sets the exit code. Bad input prints one message to stderr and exits with 2. */
+export async function runCli(main: (args: readonly string[]) => Promise<ExitStatus>): Promise<void> {
+  // Exit quietly if the reader closes the pipe early (`| head`).
   process.stdout.on('error', () => process.exit())
   try {
     process.exitCode = await main(process.argv.slice(2))
   } catch (error) {
     process.exitCode = 2
-    // Our own help has several lines.
-    if (error instanceof UsageError) console.error(printable(error.message))
-    else if (isBadInput(error)) complain(error.message)
+    // Keep the newlines, because usage errors include the help text.
+    if (error instanceof UsageError) console.error(escapeControlChars(error.message))
+    else if (isBadInput(error)) printError(error.message)
     else console.error(error)
   }
 }
 
-/** Whole numbers from `min` on, as people type them. */
-export function wholeNumber(option: string, text: string, min: number, max: number): number {
+/** Parses an integer between `min` and `max` inclusive. Throws `UsageError` otherwise. */
+export function parseIntegerOption(option: string, text: string, min: number, max: number): number {
   const value = /^\d+$/.test(text) ? Number(text) : NaN
   if (value >= min && value <= max) return value
   throw new UsageError(`--${option}: found '${text}'; expected a whole number from ${min} to ${max}`)
 }
 
-/** What was typed, with `--help` beside the options of a program. Where it is not understood, `usage` says what would be. */
-export function typedIn<const Options extends NonNullable<ParseArgsConfig['options']>>(
+/** Parses arguments, adding a `--help` option. Throws a `UsageError` that includes `usage` if they are invalid. */
+export function parseCliArgs<const Options extends NonNullable<ParseArgsConfig['options']>>(
   usage: string,
   args: readonly string[],
   options: Options,
@@ -69,14 +68,16 @@ export function typedIn<const Options extends NonNullable<ParseArgsConfig['optio
   }
 }
 
-/** One of a few names. */
-export function oneNamed<Name extends string>(option: string, typed: string, names: readonly Name[]): Name {
-  const name = names.find((each) => each === typed)
+/** Returns `input` if it is one of `names`. Throws `UsageError` otherwise. */
+export function parseEnumOption<Name extends string>(option: string, input: string, names: readonly Name[]): Name {
+  const name = names.find((candidate) => candidate === input)
   if (name) return name
-  throw new UsageError(`--${option}: found '${typed}'; expected one of ${names.join(', ')}${nearestText(typed, names)}`)
+  throw new UsageError(
+    `--${option}: found '${input}'; expected one of ${names.join(', ')}${formatDidYouMean(input, names)}`,
+  )
 }
 
-export function nearestText(typed: string, known: readonly string[]): string {
-  const near = findClosestMatch(typed, known)
-  return near === undefined ? '' : `. Did you mean ${near}?`
+export function formatDidYouMean(input: string, known: readonly string[]): string {
+  const closest = findClosestMatch(input, known)
+  return closest === undefined ? '' : `. Did you mean ${closest}?`
 }

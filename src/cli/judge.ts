@@ -6,8 +6,16 @@ import { loadProtocolFor } from '../content/protocol-registry.ts'
 import { GRADING_RUNS, gradeRun } from '../runtime/challenge-grading/grade.ts'
 import { buildMinimalFailureReport } from '../view-model/narration/workshop/failure-report.ts'
 import { describeUndecided } from '../view-model/narration/workshop/describe-undecided.ts'
-import { oneNamed, print, runProgram, typedIn, UsageError, wholeNumber, type ExitStatus } from './command.ts'
-import { mark, plural, section } from './table.ts'
+import {
+  parseEnumOption,
+  printLines,
+  runCli,
+  parseCliArgs,
+  UsageError,
+  parseIntegerOption,
+  type ExitStatus,
+} from './command.ts'
+import { formatVerdictMark, formatCountWithNoun, formatTableSection } from './text-output.ts'
 
 const usage = `Judges programs against a rung of the workshop, and tells the shortest story of a failure.
 
@@ -20,15 +28,15 @@ const usage = `Judges programs against a rung of the workshop, and tells the sho
 Exit status: 0 all runs hold, 1 one breaks a promise, 2 bad input, 3 a required check is undecided.`
 
 async function main(args: readonly string[]): Promise<ExitStatus> {
-  const { values, positionals } = typedIn(usage, args, {
+  const { values, positionals } = parseCliArgs(usage, args, {
     runs: { type: 'string' },
     brief: { type: 'boolean', default: false },
   })
   const [name, ...files] = positionals
   if (values.help || name === undefined) {
-    print([
+    printLines([
       ...usage.split('\n'),
-      ...section(
+      ...formatTableSection(
         'Rungs',
         challenges.map(({ number, id, title }) => [`${number}`, id, title]),
       ),
@@ -37,41 +45,41 @@ async function main(args: readonly string[]): Promise<ExitStatus> {
   }
   const id =
     challenges[Number(name) - 1]?.id ??
-    oneNamed(
+    parseEnumOption(
       'rung',
       name,
-      challenges.map((each) => each.id),
+      challenges.map((entry) => entry.id),
     )
-  const rung = challenges.find((each) => each.id === id) as Challenge
+  const challenge = challenges.find((entry) => entry.id === id) as Challenge
   if (files.length === 0) throw new UsageError(`Name the file of a program after the rung.\n\n${usage}`)
-  const runs = values.runs === undefined ? GRADING_RUNS : wholeNumber('runs', values.runs, 1, 100_000)
-  const all: ExitStatus[] = []
-  for (const file of files) all.push(await judgeFile(file, rung, runs, values.brief))
-  return ([1, 3] as const).find((status) => all.includes(status)) ?? 0
+  const runs = values.runs === undefined ? GRADING_RUNS : parseIntegerOption('runs', values.runs, 1, 100_000)
+  const statuses: ExitStatus[] = []
+  for (const file of files) statuses.push(await gradeFile(file, challenge, runs, values.brief))
+  return ([1, 3] as const).find((status) => statuses.includes(status)) ?? 0
 }
 
-async function judgeFile(file: string, rung: Challenge, runs: number, isBrief: boolean): Promise<ExitStatus> {
-  const protocol = await loadProtocolFor(toProgramFields(textOf(file)))
-  const trials = Array.from({ length: runs }, (_, i) => gradeRun(rung, protocol, i + 1))
-  const failed = trials.find(({ holds }) => holds === false)
-  const open = trials.filter(({ holds }) => holds === null).length
-  const reasons = failed ? [] : describeUndecided(trials, protocol)
-  const held = trials.filter(({ holds }) => holds).length
-  const tally = `${mark(failed ? false : open > 0 ? null : true)} ${file}: ${held} of ${plural(runs, 'run holds', 'runs hold')}${open > 0 ? `, ${open} undecided` : ''}.`
-  print(isBrief ? [[tally, ...reasons].join(' ')] : [tally, ...reasons.map((reason) => `  ${reason}`)])
-  const failure = failed && !isBrief ? buildMinimalFailureReport(rung, protocol, failed) : undefined
+async function gradeFile(file: string, challenge: Challenge, runs: number, isBrief: boolean): Promise<ExitStatus> {
+  const protocol = await loadProtocolFor(toProgramFields(readProgram(file)))
+  const results = Array.from({ length: runs }, (_, i) => gradeRun(challenge, protocol, i + 1))
+  const failed = results.find(({ holds }) => holds === false)
+  const undecided = results.filter(({ holds }) => holds === null).length
+  const reasons = failed ? [] : describeUndecided(results, protocol)
+  const passed = results.filter(({ holds }) => holds).length
+  const summary = `${formatVerdictMark(failed ? false : undecided > 0 ? null : true)} ${file}: ${passed} of ${formatCountWithNoun(runs, 'run holds', 'runs hold')}${undecided > 0 ? `, ${undecided} undecided` : ''}.`
+  printLines(isBrief ? [[summary, ...reasons].join(' ')] : [summary, ...reasons.map((reason) => `  ${reason}`)])
+  const failure = failed && !isBrief ? buildMinimalFailureReport(challenge, protocol, failed) : undefined
   if (failure)
-    print([
-      ...section(
+    printLines([
+      ...formatTableSection(
         `${failure.headline} ${failure.size}`,
         failure.steps.map(({ time, what }) => [time, what]),
       ),
       '',
     ])
-  return failed ? 1 : open > 0 ? 3 : 0
+  return failed ? 1 : undecided > 0 ? 3 : 0
 }
 
-function textOf(file: string): string {
+function readProgram(file: string): string {
   try {
     return readFileSync(file, 'utf8')
   } catch (error) {
@@ -79,4 +87,4 @@ function textOf(file: string): string {
   }
 }
 
-await runProgram(main)
+await runCli(main)

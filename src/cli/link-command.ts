@@ -1,8 +1,8 @@
 import { MAX_CONVENIENT_LINK_LENGTH, createShareLink } from '../runtime/share-link/share-run.ts'
 import { Run } from '../runtime/run.ts'
 import { assertKnownCheckIds } from '../runtime/verdicts.ts'
-import { complain, print, printWhole, typedIn, UsageError, type ExitStatus } from './command.ts'
-import { openSubject } from './open-input.ts'
+import { printError, printLines, printText, parseCliArgs, UsageError, type ExitStatus } from './command.ts'
+import { openScenarioInput } from './scenario-input.ts'
 
 const usage = `Turns a scenario into a link, and a link into the scenario that it plays.
 
@@ -11,8 +11,8 @@ const usage = `Turns a scenario into a link, and a link into the scenario that i
 
 A link is a full address, or the part from # on; decode prints a scenario as JSON, which encode and sim take.`
 
-export async function link(args: readonly string[]): Promise<ExitStatus> {
-  const { values, positionals } = typedIn(usage, args, {})
+export async function linkCommand(args: readonly string[]): Promise<ExitStatus> {
+  const { values, positionals } = parseCliArgs(usage, args, {})
   const [verb, name, ...more] = positionals
   if (values.help || verb === 'help') {
     console.log(usage)
@@ -25,9 +25,9 @@ export async function link(args: readonly string[]): Promise<ExitStatus> {
   return 0
 }
 
-/** A run that the page would not play to its end is not put into a link. */
+/** Prints a share link. Simulates the run first, so a scenario that the app would reject gets no link. */
 async function encode(name: string): Promise<void> {
-  const { origin, isPreset, variant, scenario, protocol } = await openSubject(name)
+  const { origin, isPreset, variant, scenario, protocol } = await openScenarioInput(name)
   assertKnownCheckIds(scenario, protocol)
   const { timeline, plan } = Run.create(scenario, protocol)
   const text = createShareLink(
@@ -41,18 +41,18 @@ async function encode(name: string): Promise<void> {
     },
     protocol,
   )
-  print([text])
+  printLines([text])
   if (text.length > MAX_CONVENIENT_LINK_LENGTH) {
-    complain(`This link has ${text.length} characters: some programs cut it short. Share the file instead.`)
+    printError(`This link has ${text.length} characters: some programs cut it short. Share the file instead.`)
   }
 }
 
 async function decode(text: string): Promise<void> {
   if (!/#|%23/.test(text))
     throw new UsageError(`Found '${text}'; expected a link: an address with a #, or what follows from it on`)
-  const { scenario, origin, variant, isEdited, shared } = await openSubject(text)
-  printWhole(JSON.stringify(isEdited ? { ...scenario, expect: [] } : scenario, null, 2))
-  complain(
+  const { scenario, origin, variant, isEdited, shared } = await openScenarioInput(text)
+  printText(JSON.stringify(isEdited ? { ...scenario, expect: [] } : scenario, null, 2))
+  printError(
     [origin.id, variant && `variant ${variant}`, shared && `checksum ${shared.checksum}`].filter(Boolean).join(', '),
   )
 }

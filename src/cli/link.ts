@@ -1,4 +1,4 @@
-import { runProgram } from './command.ts'
-import { link } from './link-command.ts'
+import { runCli } from './command.ts'
+import { linkCommand } from './link-command.ts'
 
-await runProgram(link)
+await runCli(linkCommand)

@@ -1,4 +1,4 @@
-import { runProgram } from './command.ts'
-import { sim } from './simulate.ts'
+import { runCli } from './command.ts'
+import { simCommand } from './sim-command.ts'
 
-await runProgram(sim)
+await runCli(simCommand)

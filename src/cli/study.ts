@@ -9,8 +9,8 @@ import { validationStudies } from '../runtime/validation/registry.ts'
 import type { Study } from '../runtime/validation/study.ts'
 import { loadProtocol } from '../content/protocol-registry.ts'
 import { isCensored, lowerBoundOf } from '../runtime/batch/sample.ts'
-import { oneNamed, print, runProgram, typedIn, wholeNumber, type ExitStatus } from './command.ts'
-import { mark, section } from './table.ts'
+import { parseEnumOption, printLines, runCli, parseCliArgs, parseIntegerOption, type ExitStatus } from './command.ts'
+import { formatVerdictMark, formatTableSection } from './text-output.ts'
 
 const usage = `Plays a published result over its source's own points, and prints ours beside the source's numbers.
 
@@ -22,42 +22,45 @@ const usage = `Plays a published result over its source's own points, and prints
 Exit status: 0 every number matches or is known not to, 1 one is not as the study says, 2 bad input.`
 
 async function main(args: readonly string[]): Promise<ExitStatus> {
-  const { values, positionals } = typedIn(usage, args, { seeds: { type: 'string' } })
+  const { values, positionals } = parseCliArgs(usage, args, { seeds: { type: 'string' } })
   if (values.help || positionals.length === 0) {
     const rows = [...validationStudies].map(([id, { title, source }]) => [id, `${title} (${source.year})`])
-    print([...usage.split('\n'), ...section('Studies', rows)])
+    printLines([...usage.split('\n'), ...formatTableSection('Studies', rows)])
     return 0
   }
-  const seeds = values.seeds === undefined ? undefined : wholeNumber('seeds', values.seeds, 1, 1_000_000)
+  const seeds = values.seeds === undefined ? undefined : parseIntegerOption('seeds', values.seeds, 1, 1_000_000)
   const chosen = positionals.flatMap(
-    (id) => validationStudies.get(oneNamed('study', id, [...validationStudies.keys()])) ?? [],
+    (id) => validationStudies.get(parseEnumOption('study', id, [...validationStudies.keys()])) ?? [],
   )
-  let isAllAsSaid = true
+  let allExpected = true
   for (const study of chosen) {
-    const compared = runStudy(study, await loadProtocol(study.scenario.protocol), seeds)
-    print(linesOf(study, compared, seeds ?? study.seeds))
-    isAllAsSaid &&= compared.every(isExpectedResult)
+    const comparisons = runStudy(study, await loadProtocol(study.scenario.protocol), seeds)
+    printLines(formatStudy(study, comparisons, seeds ?? study.seeds))
+    allExpected &&= comparisons.every(isExpectedResult)
   }
-  return isAllAsSaid ? 0 : 1
+  return allExpected ? 0 : 1
 }
 
-const linesOf = ({ title, source, calibration }: Study, compared: readonly StudyComparison[], seeds: number) => [
+const formatStudy = ({ title, source, calibration }: Study, comparisons: readonly StudyComparison[], seeds: number) => [
   `${title} · ${source.author} ${source.year}, ${source.where}`,
   ...(calibration === undefined ? [] : [`Calibration: ${calibration}`]),
-  ...section(`Runs of each point: ${seeds}`, [['', '', '', 'ours', 'source', 'tolerated', ''], ...compared.map(rowOf)]),
+  ...formatTableSection(`Runs of each point: ${seeds}`, [
+    ['', '', '', 'ours', 'source', 'tolerated', ''],
+    ...comparisons.map(formatComparison),
+  ]),
   '',
 ]
 
-const short = (value: number): number => Number(value.toPrecision(5))
+const roundForDisplay = (value: number): number => Number(value.toPrecision(5))
 
-const rowOf = ({ series, point, actual: ours, isMatch, published }: StudyComparison) => [
-  mark(isMatch),
+const formatComparison = ({ series, point, actual, isMatch, published }: StudyComparison) => [
+  formatVerdictMark(isMatch),
   series.title,
   point.label,
-  ours === null ? '–' : `${isCensored(ours) ? 'at least ' : ''}${short(lowerBoundOf(ours))}`,
+  actual === null ? '–' : `${isCensored(actual) ? 'at least ' : ''}${roundForDisplay(lowerBoundOf(actual))}`,
   `${published.value} ${series.unit}`,
-  getToleranceBounds(published).map(short).join(' to '),
+  getToleranceBounds(published).map(roundForDisplay).join(' to '),
   published.discrepancy?.why ?? (hasWideTolerance(published) ? 'weak check' : ''),
 ]
 
-await runProgram(main)
+await runCli(main)

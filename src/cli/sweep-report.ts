@@ -14,69 +14,70 @@ import {
   formatCurrentParameterValue,
 } from '../view-model/narration/parameter-labels.ts'
 import { getMetricLabel } from '../view-model/narration/format-metrics.ts'
-import { oneNamed, print, printWhole, type ExitStatus } from './command.ts'
-import type { GridPoint, Job, Played } from './sweep-job.ts'
-import { plural, section } from './table.ts'
+import { parseEnumOption, printLines, printText, type ExitStatus } from './command.ts'
+import type { SweepGridPoint, SweepJob, SweepPointResult } from './sweep-job.ts'
+import { formatCountWithNoun, formatTableSection } from './text-output.ts'
 
-/** What a sweep has come to, as tables or as JSON. It depends on the runs alone, not on who has played them or when. */
+/** Prints sweep results as tables or JSON. The output is the same whether or not the sweep was sharded. */
 
-interface Swept {
-  readonly job: Job
+interface CompletedSweep {
+  readonly job: SweepJob
   readonly plan: Plan
-  readonly points: readonly GridPoint[]
-  /** One for each point. */
-  readonly played: readonly Played[]
+  readonly points: readonly SweepGridPoint[]
+  /** One result per point. */
+  readonly results: readonly SweepPointResult[]
 }
 
-/** One run that fails is enough for a point to have none: the others alone would give a false picture. */
-interface Row extends Pick<GridPoint, 'settings'> {
+/** A sweep point's results. If any run fails, all are discarded, because the remaining ones would be biased. */
+interface PointRow extends Pick<SweepGridPoint, 'settings'> {
   readonly outcomes: readonly RunOutcome[]
+  /** The reason why the point could not be run, if any. */
   readonly whyNot: string | undefined
 }
 
-/** Throws a `UsageError` for what is neither measured nor checked. */
-export function readingsNamed(ids: readonly string[], { checks, measures }: OutcomeColumns): readonly BatchMetric[] {
+/** Resolves `--read` ids to metrics or checks. Throws `UsageError` for an unknown id. */
+export function parseMetricIds(ids: readonly string[], { checks, measures }: OutcomeColumns): readonly BatchMetric[] {
   const known = [...measures, ...checks].map(({ id }) => id)
-  return ids.map((typed) => {
-    const id = oneNamed('read', typed, known)
-    return measures.some((each) => each.id === id) ? { measure: id } : { check: id }
+  return ids.map((input) => {
+    const id = parseEnumOption('read', input, known)
+    return measures.some((column) => column.id === id) ? { measure: id } : { check: id }
   })
 }
 
-/** `asked`: empty where nobody has chosen. */
-export function printSweep(swept: Swept, asked: readonly BatchMetric[], json: boolean): ExitStatus {
-  const rows = swept.points.map(({ settings, cell }, place): Row => {
-    const { outcomes = [], failure } = swept.played[place] ?? {}
+/** Prints the results and returns the exit status. `selected` is empty if `--read` was not given. */
+export function printSweep(sweep: CompletedSweep, selected: readonly BatchMetric[], json: boolean): ExitStatus {
+  const rows = sweep.points.map(({ settings, cell }, index): PointRow => {
+    const { outcomes = [], failure } = sweep.results[index] ?? {}
     const whyNot = 'error' in cell ? cell.error : failure && `seed ${failure.seed}: ${failure.why}`
     return { settings, outcomes: whyNot === undefined ? outcomes : [], whyNot }
   })
-  if (json) printWhole(JSON.stringify(reportOf(swept, rows, asked), null, 2))
-  else print(linesOf(swept, rows, asked))
+  if (json) printText(JSON.stringify(buildJsonReport(sweep, rows, selected), null, 2))
+  else printLines(formatTextReport(sweep, rows, selected))
   return rows.every(({ whyNot }) => whyNot === undefined) ? 0 : 3
 }
 
-/** With the seeds of the runs at its ends and in its middle. */
-function measured(outcomes: readonly RunOutcome[], measure: string, names: OutcomeColumns) {
-  const sample = buildSample(outcomes, { measure }, names)
+/** Summarizes a metric and adds the seeds of the minimum, median and maximum runs. */
+function summarizeMetric(outcomes: readonly RunOutcome[], measure: string, columns: OutcomeColumns) {
+  const sample = buildSample(outcomes, { measure }, columns)
   const summary = summarizeSample(sample)
   const [min, median, max] = [0, 50, 100].map((percent) => findRunAtPercentile(sample, percent)?.seed)
   return summary && { ...summary, seeds: { min, median, max } }
 }
 
-function checked(outcomes: readonly RunOutcome[], check: string, names: OutcomeColumns) {
-  const place = names.checks.findIndex(({ id }) => id === check)
-  const worst = findRunAtPercentile(buildSample(outcomes, { check }, names), 100)
-  return { ...countVerdicts(outcomes, place + 1)[place], firstBroken: worst?.amount === 1 ? worst.seed : null }
+function summarizeCheck(outcomes: readonly RunOutcome[], check: string, columns: OutcomeColumns) {
+  const index = columns.checks.findIndex(({ id }) => id === check)
+  const worst = findRunAtPercentile(buildSample(outcomes, { check }, columns), 100)
+  return { ...countVerdicts(outcomes, index + 1)[index], firstBroken: worst?.amount === 1 ? worst.seed : null }
 }
 
-/** Its shape is a contract. A figure that is "not yet" is `{ atLeast }`, never a number. */
-function reportOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly BatchMetric[]) {
-  const names = getOutcomeColumns(plan.protocol, plan.scenario)
-  const byId = <T>(all: readonly { readonly id: string }[], of: (id: string) => T) =>
+/** Builds the `--json` output, whose keys must not change. Censored values are written as `{ atLeast }`. */
+function buildJsonReport({ job, plan }: CompletedSweep, rows: readonly PointRow[], selected: readonly BatchMetric[]) {
+  const columns = getOutcomeColumns(plan.protocol, plan.scenario)
+  const byId = <T>(all: readonly { readonly id: string }[], summarize: (id: string) => T) =>
     Object.fromEntries(
       all
-        .filter(({ id }) => asked.length === 0 || asked.map(getBatchMetricId).includes(id))
-        .map(({ id }) => [id, of(id)]),
+        .filter(({ id }) => selected.length === 0 || selected.map(getBatchMetricId).includes(id))
+        .map(({ id }) => [id, summarize(id)]),
     )
   return {
     scenario: job.scenario.id,
@@ -85,84 +86,90 @@ function reportOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly Ba
     seeds: job.seeds,
     dials: job.dials,
     points: rows.map(({ settings, outcomes, whyNot }) => ({
-      at: Object.fromEntries(settings.map(({ parameter: dial, value }) => [dial.id, value])),
+      at: Object.fromEntries(settings.map(({ parameter, value }) => [parameter.id, value])),
       ...(whyNot === undefined
         ? {
-            checks: byId(names.checks, (id) => checked(outcomes, id, names)),
-            measures: byId(names.measures, (id) => measured(outcomes, id, names)),
+            checks: byId(columns.checks, (id) => summarizeCheck(outcomes, id, columns)),
+            measures: byId(columns.measures, (id) => summarizeMetric(outcomes, id, columns)),
           }
         : { whyNot }),
     })),
   }
 }
 
-function linesOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly BatchMetric[]): readonly string[] {
-  const names = getOutcomeColumns(plan.protocol, plan.scenario)
+function formatTextReport(
+  { job, plan }: CompletedSweep,
+  rows: readonly PointRow[],
+  selected: readonly BatchMetric[],
+): readonly string[] {
+  const columns = getOutcomeColumns(plan.protocol, plan.scenario)
   const { id, title, seed } = job.scenario
-  const dials = rows[0]?.settings.map(({ parameter: dial }) => dial) ?? []
-  const offered = getAvailableMetrics(
+  const parameters = rows[0]?.settings.map(({ parameter }) => parameter) ?? []
+  const available = getAvailableMetrics(
     rows.flatMap(({ outcomes }) => outcomes),
-    names,
+    columns,
   )
-  const usual = getDefaultMetric(offered, job.scenario)
-  const readings = asked.length > 0 ? asked : usual === undefined ? [] : [{ measure: usual }]
-  const others = [...offered.varying, ...offered.violated].filter(
-    (each) => !readings.map(getBatchMetricId).includes(each),
+  const defaultId = getDefaultMetric(available, job.scenario)
+  const metrics = selected.length > 0 ? selected : defaultId === undefined ? [] : [{ measure: defaultId }]
+  const others = [...available.varying, ...available.violated].filter(
+    (metricId) => !metrics.map(getBatchMetricId).includes(metricId),
   )
-  const tables = readings.flatMap((reading) => tableOf(reading, rows, dials, names))
+  const tables = metrics.flatMap((metric) => formatMetricTable(metric, rows, parameters, columns))
   return [
     `${id} · ${title}`,
-    `${plan.protocol.id}, ${plural(rows.length, 'point')} of ${plural(job.seeds, 'run')} each, from seed ${seed} on`,
-    ...dials.map((dial) =>
-      [`${dial.id}: ${getParameterName(dial, plan)}.`, ...getParameterNotes(dial, plan)].join(' '),
+    `${plan.protocol.id}, ${formatCountWithNoun(rows.length, 'point')} of ${formatCountWithNoun(job.seeds, 'run')} each, from seed ${seed} on`,
+    ...parameters.map((parameter) =>
+      [`${parameter.id}: ${getParameterName(parameter, plan)}.`, ...getParameterNotes(parameter, plan)].join(' '),
     ),
     ...tables,
     ...(tables.some((line) => line.includes('≥'))
       ? ['', '≥: not yet. Some runs ended before it was over, so only the least is known.']
       : []),
-    ...section(
+    ...formatTableSection(
       'Cannot be played',
       rows.flatMap(({ settings, whyNot }) =>
-        whyNot === undefined ? [] : [[settings.map((each) => describeParameterSetting(each, plan)).join(', '), whyNot]],
+        whyNot === undefined
+          ? []
+          : [[settings.map((setting) => describeParameterSetting(setting, plan)).join(', '), whyNot]],
       ),
     ),
     ...(others.length > 0 ? ['', `What else differs or breaks, for --read: ${others.join(', ')}`] : []),
   ]
 }
 
-const figures = ['min', 'p5', 'median', 'p95', 'max', 'mean'] as const
+const STATISTICS = ['min', 'p5', 'median', 'p95', 'max', 'mean'] as const
 
-function tableOf(
-  reading: BatchMetric,
-  rows: readonly Row[],
-  dials: readonly SweepParameter[],
-  names: OutcomeColumns,
+function formatMetricTable(
+  metric: BatchMetric,
+  rows: readonly PointRow[],
+  parameters: readonly SweepParameter[],
+  columns: OutcomeColumns,
 ): readonly string[] {
   const table = (
     title: string,
-    heads: readonly string[],
-    cellsOf: (outcomes: readonly RunOutcome[]) => readonly (string | number | null | undefined)[],
+    headers: readonly string[],
+    getCells: (outcomes: readonly RunOutcome[]) => readonly (string | number | null | undefined)[],
   ) =>
-    section(title, [
-      [...dials.map(({ id }) => id), ...heads],
+    formatTableSection(title, [
+      [...parameters.map(({ id }) => id), ...headers],
       ...rows.map(({ settings, outcomes, whyNot }) => {
-        const cells = whyNot === undefined ? cellsOf(outcomes) : []
-        return [...settings.map(formatParameterValue), ...heads.map((_, i) => String(cells[i] ?? '–'))]
+        const cells = whyNot === undefined ? getCells(outcomes) : []
+        return [...settings.map(formatParameterValue), ...headers.map((_, i) => String(cells[i] ?? '–'))]
       }),
     ])
-  if ('check' in reading) {
-    return table(reading.check, ['held', 'broke', 'undecided', 'first seed that broke it'], (outcomes) => {
-      const { held, broke, undecided, firstBroken } = checked(outcomes, reading.check, names)
+  if ('check' in metric) {
+    return table(metric.check, ['held', 'broke', 'undecided', 'first seed that broke it'], (outcomes) => {
+      const { held, broke, undecided, firstBroken } = summarizeCheck(outcomes, metric.check, columns)
       return [held, broke, undecided, firstBroken]
     })
   }
-  const heads = [...figures, 'not yet', 'lack it', 'seeds of min, median, max']
-  return table(`${reading.measure}: ${getMetricLabel(reading.measure, names.measures)}`, heads, (outcomes) => {
-    const summary = measured(outcomes, reading.measure, names)
-    if (!summary) return [...figures.map(() => null), 0, outcomes.length]
+  const headers = [...STATISTICS, 'not yet', 'lack it', 'seeds of min, median, max']
+  return table(`${metric.measure}: ${getMetricLabel(metric.measure, columns.measures)}`, headers, (outcomes) => {
+    const summary = summarizeMetric(outcomes, metric.measure, columns)
+    if (!summary) return [...STATISTICS.map(() => null), 0, outcomes.length]
     const { notYet, silent, seeds } = summary
     return [
-      ...figures.map((figure) => formatCensored(summary[figure])),
+      ...STATISTICS.map((statistic) => formatCensored(summary[statistic])),
       notYet,
       silent,
       Object.values(seeds).join(', '),
@@ -170,15 +177,15 @@ function tableOf(
   })
 }
 
-export const dialLines = (dials: readonly SweepParameter[], plan: Plan): readonly string[] => [
+export const formatParameterList = (parameters: readonly SweepParameter[], plan: Plan): readonly string[] => [
   `${plan.scenario.id} · ${plan.scenario.title}`,
-  ...section('Dials', [
+  ...formatTableSection('Dials', [
     ['', '', 'now', 'usual values'],
-    ...dials.map((dial) => [
-      dial.id,
-      getParameterName(dial, plan),
-      formatCurrentParameterValue(dial),
-      getDefaultSweepValues(dial).join(','),
+    ...parameters.map((parameter) => [
+      parameter.id,
+      getParameterName(parameter, plan),
+      formatCurrentParameterValue(parameter),
+      getDefaultSweepValues(parameter).join(','),
     ]),
   ]),
 ]

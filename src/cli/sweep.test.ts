@@ -2,38 +2,42 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test, vi } from 'vitest'
-import { sim } from './simulate.ts'
+import { simCommand } from './sim-command.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-async function printed(...args: readonly string[]): Promise<{ readonly status: number; readonly text: string }> {
+async function runSim(...args: readonly string[]): Promise<{ readonly status: number; readonly text: string }> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
   try {
-    return { status: await sim(args), text: log.mock.calls.join('\n') }
+    return { status: await simCommand(args), text: log.mock.calls.join('\n') }
   } finally {
     log.mockRestore()
   }
 }
 
-function fileOf(name: string, text: string): string {
+function writeTempFile(name: string, text: string): string {
   writeFileSync(join(folder, name), text)
   return join(folder, name)
 }
 
-/** With a point that is not yet over, one that is, and one that cannot be played. */
-const asked = ['F1', '--until', '1500', '--sweep', 'electionTimeoutMs.width=0,100,999999', '--seeds', '5']
-const part = async (shard: string, name: string, ...more: string[]) =>
-  fileOf(name, (await printed(...asked, ...more, '--shard', shard)).text)
-const [one, two, three] = [await part('1/3', '1.json'), await part('2/3', '2.json'), await part('3/3', '3.json')]
+/** A sweep with one censored point, one complete point and one invalid point. */
+const sweepArgs = ['F1', '--until', '1500', '--sweep', 'electionTimeoutMs.width=0,100,999999', '--seeds', '5']
+const writeShard = async (shard: string, name: string, ...more: string[]) =>
+  writeTempFile(name, (await runSim(...sweepArgs, ...more, '--shard', shard)).text)
+const [shard1, shard2, shard3] = [
+  await writeShard('1/3', '1.json'),
+  await writeShard('2/3', '2.json'),
+  await writeShard('3/3', '3.json'),
+]
 
-test('a sweep is a table in which what is not over is no number, and what cannot be played says why', async () => {
-  const { status, text } = await printed(...asked)
+test('marks censored values and explains invalid points', async () => {
+  const { status, text } = await runSim(...sweepArgs)
   expect(status).toBe(3)
   expect(text).toMatch(/\n {2}100 +(≥ 519 +){6}5 /)
   expect(text).toMatch(/\n {2}100–200 +([\d.]+ +){6}0 /)
   expect(text).toMatch(/Cannot be played\n.*knobs.electionTimeoutMs: found \[100,1000099\]; expected/)
-  expect(JSON.parse((await printed(...asked, '--json')).text)).toMatchObject({
+  expect(JSON.parse((await runSim(...sweepArgs, '--json')).text)).toMatchObject({
     points: [
       { measures: { leaderlessMs: { notYet: 5, median: { atLeast: 519 } } } },
       {},
@@ -42,8 +46,8 @@ test('a sweep is a table in which what is not over is no number, and what cannot
   })
 })
 
-test('G2: old values are read exactly where R + W is no more than 3', async () => {
-  const { text } = await printed('G2', '--sweep', 'writeQuorum', '--sweep', 'readQuorum', '--seeds', '1', '--json')
+test('G2: stale reads occur exactly when R + W ≤ 3', async () => {
+  const { text } = await runSim('G2', '--sweep', 'writeQuorum', '--sweep', 'readQuorum', '--seeds', '1', '--json')
   const { points } = JSON.parse(text) as {
     points: { at: { readQuorum: number; writeQuorum: number }; measures: { staleReads: { max: number } } }[]
   }
@@ -51,27 +55,33 @@ test('G2: old values are read exactly where R + W is no more than 3', async () =
   for (const { at, measures } of points) expect(measures.staleReads.max > 0).toBe(at.readQuorum + at.writeQuorum <= 3)
 })
 
-describe('parts', () => {
+describe('sweep shards', () => {
   test.each([[[]], [['--json']], [['--read', 'splitVotes']]])(
-    'joined in any order are the whole, byte for byte: %j',
+    'joined in any order match the unsharded output exactly: %j',
     async (more) => {
-      expect(await printed('join', three, one, two, ...more)).toEqual(await printed(...asked, ...more))
+      expect(await runSim('join', shard3, shard1, shard2, ...more)).toEqual(await runSim(...sweepArgs, ...more))
     },
   )
 
-  test('that are missing, doubled, foreign, cut short or of another version are refused in one sentence', async () => {
-    const changed = (name: string, from: string, to: string) =>
-      fileOf(name, readFileSync(two, 'utf8').replace(from, to))
-    const foreign = await part('2/3', 'foreign.json', '--vary-delays')
-    await expect(sim(['join', two])).rejects.toThrow('Found 1 of 3 parts; expected 1/3, 3/3 as well.')
-    await expect(sim(['join', one, two, two, three])).rejects.toThrow('are both part 2/3; expected each part once.')
-    await expect(sim(['join', one, foreign, three])).rejects.toThrow("foreign.json' is a part of another sweep than")
-    await expect(sim(['join', one, changed('old.json', '"raft ', '"raft 0'), three])).rejects.toThrow('another sweep')
-    await expect(sim(['join', one, changed('odd.json', '"seed":4', '"seed":5'), three])).rejects.toThrow(
+  test('are rejected if missing, duplicated, mismatched or malformed', async () => {
+    const editShard = (name: string, from: string, to: string) =>
+      writeTempFile(name, readFileSync(shard2, 'utf8').replace(from, to))
+    const foreign = await writeShard('2/3', 'foreign.json', '--vary-delays')
+    await expect(simCommand(['join', shard2])).rejects.toThrow('Found 1 of 3 parts; expected 1/3, 3/3 as well.')
+    await expect(simCommand(['join', shard1, shard2, shard2, shard3])).rejects.toThrow(
+      'are both part 2/3; expected each part once.',
+    )
+    await expect(simCommand(['join', shard1, foreign, shard3])).rejects.toThrow(
+      "foreign.json' is a part of another sweep than",
+    )
+    await expect(simCommand(['join', shard1, editShard('old.json', '"raft ', '"raft 0'), shard3])).rejects.toThrow(
+      'another sweep',
+    )
+    await expect(simCommand(['join', shard1, editShard('odd.json', '"seed":4', '"seed":5'), shard3])).rejects.toThrow(
       'has other runs than those of part 2/3',
     )
-    await expect(sim(['join', fileOf('other.json', '{}')])).rejects.toThrow('is no part of a sweep')
-    await expect(sim(['join', fileOf('empty.json', '')])).rejects.toThrow('empty.json')
+    await expect(simCommand(['join', writeTempFile('other.json', '{}')])).rejects.toThrow('is no part of a sweep')
+    await expect(simCommand(['join', writeTempFile('empty.json', '')])).rejects.toThrow('empty.json')
   })
 })
 
@@ -83,6 +93,6 @@ test.each([
   ['--sweep nodes --shard 0/16', /^--shard: found '0\/16'; expected a part of so many, from 1\/16/],
   ['--shard 1/2', /^--shard: found without --sweep/],
   ['--sweep nodes --trace', /^--trace: found with --sweep/],
-])('F1 %s is one error', async (typed, error) => {
-  await expect(sim(['F1', ...typed.split(' ')])).rejects.toThrow(error)
+])('rejects F1 %s', async (flags, error) => {
+  await expect(simCommand(['F1', ...flags.split(' ')])).rejects.toThrow(error)
 })

@@ -1,4 +1,4 @@
-/** A program's text, as the bundler hands it over. */
+/** Types the bundler's `?raw` import of a solution's source text. */
 declare module '*/solution.js?raw' {
   const text: string
   export default text

@@ -7,9 +7,9 @@ import type { StoreIsolationLevel, TxnWorkload } from './testing/reference-store
 
 vi.setConfig({ testTimeout: 60_000 })
 
-const rowRequest = fc.record({ reads: fc.boolean(), key: fc.constantFrom('x', 'y', 'z') })
+const rowRequest = fc.record({ isRead: fc.boolean(), key: fc.constantFrom('x', 'y', 'z') })
 const selectRequest = fc.record({
-  reads: fc.constant(true),
+  isRead: fc.constant(true),
   key: fc.constant(''),
   predicate: fc.constantFrom<RowPredicate[]>(true, ['mod', 2, 0], ['mod', 3, 0], ['>', 5], ['=', 3]),
 })
@@ -23,7 +23,7 @@ const workload = (
       minLength: 2,
       maxLength: 4,
     }),
-    turns: fc.array(fc.nat(11), { minLength: 40, maxLength: 150 }),
+    schedule: fc.array(fc.nat(11), { minLength: 40, maxLength: 150 }),
   })
 
 const cases = (['list-append', 'rw-register'] as const).flatMap((model) =>

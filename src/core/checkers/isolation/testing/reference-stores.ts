@@ -13,11 +13,11 @@ export interface TxnWorkload {
   readonly model: 'list-append' | 'rw-register'
   readonly clients: readonly (readonly (readonly Request[])[])[]
   /** Each entry picks the client that takes the next step. */
-  readonly turns: readonly number[]
+  readonly schedule: readonly number[]
 }
 
 interface Request {
-  readonly reads: boolean
+  readonly isRead: boolean
   readonly key: string
   /** If set, the request is a predicate read and `key` is ignored. */
   readonly predicate?: RowPredicate
@@ -39,7 +39,7 @@ interface OpenTxn {
  * - strong-snapshot-isolation: reads see a snapshot; the first committer wins (Berenson et al. 1995).
  * - strict-serializable: a transaction also aborts if a key that it read has changed.
  */
-export function runTxnWorkload({ model, clients, turns: schedule }: TxnWorkload, level: StoreIsolationLevel): History {
+export function runTxnWorkload({ model, clients, schedule }: TxnWorkload, level: StoreIsolationLevel): History {
   const calls: Call[] = []
   const open = new Map<number, OpenTxn>()
   const txnCounts = clients.map(() => 0)
@@ -98,7 +98,7 @@ export function runTxnWorkload({ model, clients, turns: schedule }: TxnWorkload,
       const rows = [...keys].map((key): SelectedRow => [key, readKey(txn, key)])
       const found = rows.filter(([, value]) => matchesRowPredicate(predicate, value))
       open.set(txn.client, { ...txn, executed: [...txn.executed, ['select', predicate, found]] })
-    } else if (step.reads) {
+    } else if (step.isRead) {
       open.set(txn.client, { ...txn, executed: [...txn.executed, ['read', step.key, readKey(txn, step.key)]] })
     } else if (isLocked(step.key, txn.client)) {
       end(txn, 'failed')

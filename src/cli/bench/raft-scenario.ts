@@ -1,8 +1,8 @@
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** The cluster that the field's benchmarks agree on: 50 ms heartbeats, 10–15 ms one way. */
-export const cluster = (nodes: number, endMs: number, writesPerSecond: number): Scenario => ({
+/** Returns a Raft cluster with typical benchmark settings: 50 ms heartbeats and 10–15 ms one-way delay. */
+export const raftBenchScenario = (nodes: number, endMs: number, writesPerSecond: number): Scenario => ({
   v: 1,
   id: 'bench',
   title: 'Bench',
@@ -22,4 +22,4 @@ export const cluster = (nodes: number, endMs: number, writesPerSecond: number): 
   expect: [],
 })
 
-export const raft = await loadProtocol('raft')
+export const raftProtocol = await loadProtocol('raft')

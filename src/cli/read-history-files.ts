@@ -10,35 +10,32 @@ import { splitSourceLines, getSourceLocation, type SourceText } from '../core/hi
 import { UsageError } from './command.ts'
 
 const megabyte = 1_048_576
-const usual = { charsMax: inputLimits.logFileBytes, chunkBytes: megabyte }
+const defaultLimits = { maxChars: inputLimits.logFileBytes, chunkBytes: megabyte }
 
-/**
- * The histories in the named files, or in the files of a directory. Among several files, one that cannot be read is skipped. Throws a
- * `HistoryError` or a `UsageError`.
- */
-export function historiesInAll(
-  given: readonly string[],
-  known: HistoryOptions,
+/** Reads files or a directory, skipping unreadable files if there are several. Throws `HistoryError` or `UsageError`. */
+export function readHistoryPaths(
+  paths: readonly string[],
+  hints: HistoryOptions,
 ): { readonly histories: Iterable<ImportedHistory>; readonly skipped: readonly SkippedFile[] } {
-  const [only = '', ...more] = given
-  if (more.length === 0 && !isDirectory(only)) return { histories: historiesIn(only, known), skipped: [] }
+  const [only = '', ...more] = paths
+  if (more.length === 0 && !isDirectory(only)) return { histories: readHistoryFile(only, hints), skipped: [] }
   const names =
     more.length > 0
-      ? given
+      ? paths
       : readdirSync(only)
           .sort()
           .map((name) => join(only, name))
-  const unread = names.flatMap((name): readonly SkippedFile[] => {
+  const unreadable = names.flatMap((name): readonly SkippedFile[] => {
     if (isDirectory(name)) return [{ name, why: `${name} is a directory`, isHistory: false }]
     const why = `${name} is too large to be checked with other files. Check it separately`
-    return sizeOf(name) > usual.charsMax ? [{ name, why, isHistory: true }] : []
+    return sizeOf(name) > defaultLimits.maxChars ? [{ name, why, isHistory: true }] : []
   })
   const files = names
-    .filter((name) => !unread.some((each) => each.name === name))
+    .filter((name) => !unreadable.some((file) => file.name === name))
     .map((name) => ({ name, text: readFileSync(name, 'utf8') }))
-  if (files.length === 0) throw new UsageError(unread[0]?.why ?? `${only} is empty. Pass a history file.`)
-  const { histories, skipped } = readHistoryFiles(files, known)
-  return { histories, skipped: [...skipped, ...unread] }
+  if (files.length === 0) throw new UsageError(unreadable[0]?.why ?? `${only} is empty. Pass a history file.`)
+  const { histories, skipped } = readHistoryFiles(files, hints)
+  return { histories, skipped: [...skipped, ...unreadable] }
 }
 
 const isDirectory = (name: string): boolean => statSync(name, { throwIfNoEntry: false })?.isDirectory() === true
@@ -49,44 +46,42 @@ function sizeOf(name: string): number {
   return stats.size
 }
 
-/**
- * The histories in a file; those of one that is longer than `charsMax`, line by line. Throws a `HistoryError` or a `UsageError`.
- */
-export function* historiesIn(
+/** Yields the histories in a file, line by line if it exceeds `maxChars`. Throws `HistoryError` or `UsageError`. */
+export function* readHistoryFile(
   name: string,
-  known: HistoryOptions,
-  { charsMax, chunkBytes } = usual,
+  hints: HistoryOptions,
+  { maxChars, chunkBytes } = defaultLimits,
 ): Generator<ImportedHistory, void> {
   sizeOf(name)
   const file = openSync(name, 'r')
   try {
-    const filled = readerOf(file, charsMax, chunkBytes)
-    let rest = filled('')
-    if (rest.length <= charsMax) yield* readHistories(rest, name, known)
-    else if (!isJsonLines(rest)) throw tooLong({ name, text: rest, firstLine: 1 }, charsMax)
+    const refill = createChunkReader(file, maxChars, chunkBytes)
+    let rest = refill('')
+    if (rest.length <= maxChars) yield* readHistories(rest, name, hints)
+    else if (!isJsonLines(rest)) throw tooLongError({ name, text: rest, firstLine: 1 }, maxChars)
     else
       for (let firstLine = 1; rest !== '';) {
-        const isLast = rest.length <= charsMax
+        const isLast = rest.length <= maxChars
         const end = isLast ? rest.length : rest.lastIndexOf('\n') + 1
-        if (end === 0) throw tooLong({ name, text: rest, firstLine }, charsMax)
+        if (end === 0) throw tooLongError({ name, text: rest, firstLine }, maxChars)
         for (const line of splitSourceLines({ name, text: rest.slice(0, end), firstLine })) {
-          if (line.text.trim() !== '') yield* importHistories(readJsonHistoryLine(line), known)
+          if (line.text.trim() !== '') yield* importHistories(readJsonHistoryLine(line), hints)
           firstLine++
         }
-        rest = filled(rest.slice(end))
+        rest = refill(rest.slice(end))
       }
   } finally {
     closeSync(file)
   }
 }
 
-/** Reads on behind what is left, until that is longer than `charsMax` or the file ends. */
-function readerOf(file: number, charsMax: number, chunkBytes: number): (rest: string) => string {
+/** Returns a function that appends file content to `rest` until it exceeds `maxChars` or the file ends. */
+function createChunkReader(file: number, maxChars: number, chunkBytes: number): (rest: string) => string {
   const decoder = new TextDecoder()
   const bytes = new Uint8Array(chunkBytes)
   return (rest) => {
     const parts = [rest]
-    for (let count = 1, length = rest.length; count > 0 && length <= charsMax;) {
+    for (let count = 1, length = rest.length; count > 0 && length <= maxChars;) {
       count = readSync(file, bytes)
       const part = decoder.decode(bytes.subarray(0, count), { stream: count > 0 })
       parts.push(part)
@@ -96,11 +91,11 @@ function readerOf(file: number, charsMax: number, chunkBytes: number): (rest: st
   }
 }
 
-function tooLong(source: SourceText, charsMax: number): HistoryError {
+function tooLongError(source: SourceText, maxChars: number): HistoryError {
   return new HistoryError(
     source.name,
-    getSourceLocation(source, charsMax),
+    getSourceLocation(source, maxChars),
     'there is more than can be read at once',
-    `at most ${Math.floor(charsMax / megabyte)} MB; longer files as JSON lines, one history a line, each of at most that`,
+    `at most ${Math.floor(maxChars / megabyte)} MB; longer files as JSON lines, one history a line, each of at most that`,
   )
 }

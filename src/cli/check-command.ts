@@ -3,10 +3,15 @@ import { checkHistory } from '../core/checkers/check-history.ts'
 import type { HistoryOptions } from '../core/history-formats/build-history.ts'
 import { parseInitialValue } from '../core/history-formats/json-values.ts'
 import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
-import { historiesInAll } from './check-file.ts'
-import { evidenceOf, reportOf, type Judged } from './check-report.ts'
-import { listingOf, rowOf, storyOf, type Row } from './check-words.ts'
-import { complain, oneNamed, print, typedIn, UsageError, type ExitStatus } from './command.ts'
+import { readHistoryPaths } from './read-history-files.ts'
+import { buildEvidenceReport, buildHistoryReport, type CheckedHistory } from './check-json-output.ts'
+import {
+  formatHistoryList,
+  formatHistorySummary,
+  formatHistoryDetails,
+  type HistorySummary,
+} from './check-text-output.ts'
+import { printError, parseEnumOption, printLines, parseCliArgs, UsageError, type ExitStatus } from './command.ts'
 
 /** Maelstrom's names for workloads that have a general model. Each of them starts empty. */
 const workloadAliases: Readonly<Record<string, HistoryOptions>> = {
@@ -35,8 +40,8 @@ Of transactions: which anomalies show, and which isolation levels do they rule o
 Exit status: 0 all hold, 1 one is violated, 3 one is undecided and none violated, 2 bad input.
 If one of several histories cannot be read, the status is 2 unless another is violated.`
 
-export async function check(args: readonly string[]): Promise<ExitStatus> {
-  const { values, positionals } = typedIn(usage, args, {
+export async function checkCommand(args: readonly string[]): Promise<ExitStatus> {
+  const { values, positionals } = parseCliArgs(usage, args, {
     model: { type: 'string' },
     initial: { type: 'string' },
     json: { type: 'boolean', default: false },
@@ -47,46 +52,51 @@ export async function check(args: readonly string[]): Promise<ExitStatus> {
     return 0
   }
   if (positionals.length === 0) throw new UsageError(`Found no argument; expected a history file.\n\n${usage}`)
-  const known = {
-    ...(values.model !== undefined && knownOf(values.model)),
+  const hints = {
+    ...(values.model !== undefined && parseModelOption(values.model)),
     ...(values.initial !== undefined && { initial: parseInitialValue(values.initial) }),
   }
-  const rows: Row[] = []
-  let only: Judged | undefined
-  const { histories, skipped } = historiesInAll(positionals, known)
-  for (const named of histories) {
-    const judged = judge(named)
-    const lines = values.json ? [JSON.stringify(reportOf(judged))] : rowOf(judged)
-    rows.push({ holds: judged.verdict.holds, expected: named.expected, lines })
-    only = rows.length === 1 ? judged : undefined
+  const rows: HistorySummary[] = []
+  let only: CheckedHistory | undefined
+  const { histories, skipped } = readHistoryPaths(positionals, hints)
+  for (const imported of histories) {
+    const checked = checkAndTime(imported)
+    const lines = values.json ? [JSON.stringify(buildHistoryReport(checked))] : formatHistorySummary(checked)
+    rows.push({ holds: checked.verdict.holds, expected: imported.expected, lines })
+    only = rows.length === 1 ? checked : undefined
   }
-  // Only now: where a file goes wrong later on, nothing is said of what comes before.
-  if (!only) print(values.json ? rows.flatMap(({ lines }) => lines) : listingOf(rows, values.all))
-  else print(values.json ? [JSON.stringify({ ...reportOf(only), ...evidenceOf(only) })] : storyOf(only, values.all))
+  // Print only at the end, so that a parse error later in a file produces no partial output.
+  if (!only) printLines(values.json ? rows.flatMap(({ lines }) => lines) : formatHistoryList(rows, values.all))
+  else
+    printLines(
+      values.json
+        ? [JSON.stringify({ ...buildHistoryReport(only), ...buildEvidenceReport(only) })]
+        : formatHistoryDetails(only, values.all),
+    )
   const skips = skipped.map(({ why }) => `Skipped: ${why}.`)
-  // Standard output has exactly one line of JSON for each history.
-  if (values.json) for (const line of skips) complain(line)
-  else if (skips.length > 0) print(['', ...skips])
-  const status = statusOf(rows)
+  // Use stderr, because stdout must have exactly one JSON line per history.
+  if (values.json) for (const line of skips) printError(line)
+  else if (skips.length > 0) printLines(['', ...skips])
+  const status = getExitStatus(rows)
   return status !== 1 && skipped.some(({ isHistory }) => isHistory) ? 2 : status
 }
 
-function knownOf(typed: string): HistoryOptions {
-  const name = oneNamed('model', typed, [...modelNames, ...Object.keys(workloadAliases)])
-  const model = modelNames.find((each) => each === name)
+function parseModelOption(input: string): HistoryOptions {
+  const name = parseEnumOption('model', input, [...modelNames, ...Object.keys(workloadAliases)])
+  const model = modelNames.find((candidate) => candidate === name)
   return model ? { model } : (workloadAliases[name] ?? {})
 }
 
-function judge(named: ImportedHistory): Judged {
-  const before = performance.now()
-  const verdict = checkHistory(named.history, {
-    isInitialAssumed: named.assumed.initial === true,
-    isModelAssumed: named.assumed.model !== undefined,
+function checkAndTime(imported: ImportedHistory): CheckedHistory {
+  const startMs = performance.now()
+  const verdict = checkHistory(imported.history, {
+    isInitialAssumed: imported.assumed.initial === true,
+    isModelAssumed: imported.assumed.model !== undefined,
   })
-  return { named, verdict, ms: performance.now() - before }
+  return { imported, verdict, ms: performance.now() - startMs }
 }
 
-function statusOf(heads: readonly Row[]): ExitStatus {
-  if (heads.some(({ holds }) => holds === false)) return 1
-  return heads.some(({ holds }) => holds === null) ? 3 : 0
+function getExitStatus(rows: readonly HistorySummary[]): ExitStatus {
+  if (rows.some(({ holds }) => holds === false)) return 1
+  return rows.some(({ holds }) => holds === null) ? 3 : 0
 }

@@ -2,21 +2,21 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { historiesIn } from './check-file.ts'
+import { readHistoryFile } from './read-history-files.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-/** Small enough to cut the histories below in the middle. */
-const tiny = { charsMax: 60, chunkBytes: 7 }
+/** Limits small enough that chunks end in the middle of a history. */
+const tinyLimits = { maxChars: 60, chunkBytes: 7 }
 const file = join(folder, 'mine.jsonl')
-const idsIn = (text: string): readonly string[] => {
+const readIds = (text: string): readonly string[] => {
   writeFileSync(file, text)
-  return [...historiesIn(file, {}, tiny)].map(({ id }) => id)
+  return [...readHistoryFile(file, {}, tinyLimits)].map(({ id }) => id)
 }
-const complaint = (text: string): string => {
+const getErrorMessage = (text: string): string => {
   try {
-    return `none: ${idsIn(text).join()}`
+    return `none: ${readIds(text).join()}`
   } catch (error) {
     return (error as Error).message.replace(file, 'mine')
   }
@@ -24,14 +24,14 @@ const complaint = (text: string): string => {
 const tooLong = 'there is more than can be read at once; expected at most 0 MB; longer files as JSON lines'
 const line = (id: string) => `{"id":"${id}","ops":[]}`
 
-test('a file that is short enough is read at once', () => {
-  expect(idsIn(`{\n  "id": "alone",\n  "ops": []\n}`)).toEqual(['alone'])
+test('reads a short file as a whole', () => {
+  expect(readIds(`{\n  "id": "alone",\n  "ops": []\n}`)).toEqual(['alone'])
 })
 
-test('a longer one is read line by line, wherever the pieces are cut', () => {
+test('reads a long file line by line, regardless of chunk boundaries', () => {
   const ids = ['één', '二', '🚀', 'four', 'five', 'six']
-  expect(idsIn(ids.map(line).join('\n\n'))).toEqual(ids)
-  expect(idsIn(`${ids.map(line).join('\r\n')}\r\n`)).toEqual(ids)
+  expect(readIds(ids.map(line).join('\n\n'))).toEqual(ids)
+  expect(readIds(`${ids.map(line).join('\r\n')}\r\n`)).toEqual(ids)
 })
 
 test.each([
@@ -40,11 +40,11 @@ test.each([
   ['{:process 0, :type :invoke, :f :read}\n'.repeat(4), 'mine, line 2, column 23: '],
   [`{\n  "id": "alone",\n  "ops": [${' '.repeat(60)}]\n}`, 'mine, line 3, column 42: '],
   [`${line('a')}\n${line('b')}\n${line('c'.repeat(80))}`, 'mine, line 3, column 61: '],
-])('%j is too long', (text, place) => {
-  expect(complaint(text)).toContain(`${place}${tooLong}`)
+])('rejects %j as too long', (text, location) => {
+  expect(getErrorMessage(text)).toContain(`${location}${tooLong}`)
 })
 
-test('lines are counted on', () => {
+test('reports correct line numbers across chunks', () => {
   const text = `${line('a')}\n\n${line('b')}\n${line('c')}\n{"id":}`
-  expect(complaint(text)).toBe("mine, line 5, column 7: this is not JSON: found '}'; expected a value")
+  expect(getErrorMessage(text)).toBe("mine, line 5, column 7: this is not JSON: found '}'; expected a value")
 })

@@ -1,0 +1,42 @@
+import { monitorInvariant } from '../../core/checkers/reducers/invariant-monitor.ts'
+import { createCheckerSuite } from '../../core/checkers/checker-suite.ts'
+import type { Reducer } from '../../core/engine/protocol.ts'
+import { createPlan } from '../../core/engine/plan.ts'
+import { Simulation } from '../../core/engine/simulation.ts'
+import { measureBestSeconds } from './measure.ts'
+import { raftBenchScenario, raftProtocol } from './raft-scenario.ts'
+import type { BenchResult } from './results.ts'
+import { unlimitedBudget } from '../../core/engine/budget.ts'
+
+const target = { atLeast: 1_000_000, floor: 250_000 }
+const rounds = 8
+
+/** Measures events per second over 600 simulated seconds of five-node Raft, without a trace. */
+export function* benchSimulationSpeed(): Generator<BenchResult> {
+  const invariants = raftProtocol.invariants.map(monitorInvariant)
+  const allReducers = createCheckerSuite(raftProtocol).reducers
+  for (const [load, writesPerSecond] of [
+    ['idle', 0],
+    ['10 writes/s', 10],
+  ] as const) {
+    yield measureRun(`${load}, invariants off`, writesPerSecond, [], target)
+    yield measureRun(`${load}, invariants on`, writesPerSecond, invariants)
+    yield measureRun(`${load}, every check and measure`, writesPerSecond, allReducers)
+  }
+}
+
+function measureRun(
+  label: string,
+  writesPerSecond: number,
+  reducers: readonly Reducer<unknown>[],
+  targets: Partial<BenchResult> = {},
+): BenchResult {
+  const plan = createPlan(raftBenchScenario(5, 600_000, writesPerSecond), raftProtocol, undefined, unlimitedBudget)
+  let events = 0
+  const seconds = measureBestSeconds(rounds, () => {
+    const simulation = new Simulation(plan, { reducers })
+    simulation.runTo(plan.endsAt)
+    events = simulation.steps
+  })
+  return { label: `${label} (${seconds.toFixed(2)} s)`, value: events / seconds, unit: 'events/s', ...targets }
+}

@@ -1,0 +1,60 @@
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { createPlan } from '../../core/engine/plan.ts'
+import { toProgramFields } from '../../core/engine/user-program.ts'
+import type { Scenario } from '../../core/engine/scenario.ts'
+import { Simulation } from '../../core/engine/simulation.ts'
+import { createCheckerSuite } from '../../core/checkers/checker-suite.ts'
+import solution from '../../content/challenges/11-crash-recovery/solution.js?raw'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { measureMs } from './measure.ts'
+import { raftBenchScenario, raftProtocol } from './raft-scenario.ts'
+import type { BenchResult } from './results.ts'
+import { unlimitedBudget } from '../../core/engine/budget.ts'
+
+const rounds = 8
+
+/** Five servers for 20 s with 2 writes/s, a crash and a partition. The timeouts match those of the program. */
+const scenario: Scenario = {
+  ...raftBenchScenario(5, 20_000, 2),
+  knobs: { electionTimeoutMs: [300, 600], heartbeatMs: 100 },
+  script: [
+    { atMs: 4000, do: 'crash', node: 'n1' },
+    { atMs: 6000, do: 'restart', node: 'n1' },
+    {
+      atMs: 10_000,
+      do: 'partition',
+      sides: [
+        ['n1', 'n2'],
+        ['n3', 'n4', 'n5'],
+      ],
+    },
+    { atMs: 13_000, do: 'heal' },
+  ],
+}
+
+/** Returns events per second with all checkers and metrics enabled. */
+function measureEventRate(workload: Scenario, protocol: Protocol): number {
+  const plan = createPlan(workload, protocol, undefined, unlimitedBudget)
+  const simulation = new Simulation(plan, { reducers: createCheckerSuite(protocol).reducers })
+  const tookMs = measureMs(() => simulation.runTo(plan.endsAt))
+  return (1000 * simulation.steps) / tookMs
+}
+
+/** Reports the best of several rounds. Each round changes the source text to defeat the program cache. */
+async function* compareWithBuiltIn(load: string, workload: Scenario): AsyncGenerator<BenchResult> {
+  let [builtIn, programRate] = [0, 0]
+  for (let round = 0; round < rounds; round++) {
+    const asProgram = { ...workload, knobs: {}, ...toProgramFields(`${solution}// ${load} ${round}`) }
+    programRate = Math.max(programRate, measureEventRate(asProgram, await loadProtocolFor(asProgram)))
+    for (let i = 0; i < rounds; i++) builtIn = Math.max(builtIn, measureEventRate(workload, raftProtocol))
+  }
+  yield { label: `${load}: built in`, value: builtIn, unit: 'events/s' }
+  yield { label: `${load}: as a program`, value: programRate, unit: 'events/s' }
+  yield { label: `${load}: the built-in one is faster`, value: builtIn / programRate, unit: 'times', atMost: 14 }
+}
+
+/** Compares a student-program Raft with the built-in one. Writes cost more, as handlers rebuild the whole log. */
+export async function* benchStudentProgram(): AsyncGenerator<BenchResult> {
+  yield* compareWithBuiltIn('no writes', { ...scenario, workload: [] })
+  yield* compareWithBuiltIn('2 writes/s', scenario)
+}

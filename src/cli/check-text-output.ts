@@ -1,0 +1,227 @@
+import type { Call, InitialValue } from '../core/checkers/history.ts'
+import { groupAnomaliesByType } from '../core/checkers/isolation/anomalies.ts'
+import type { IsolationResult } from '../core/checkers/isolation/result.ts'
+import type { HistoryCheckResult } from '../core/checkers/check-history.ts'
+import type { LinearizabilityViolation } from '../core/checkers/linearizability/result.ts'
+import { toDisplayCall } from '../core/checkers/history-labels.ts'
+import { toJsonWithEdn } from '../core/checkers/edn-literals.ts'
+import type { WorkloadResult } from '../core/checkers/maelstrom/result.ts'
+import { microsToMs } from '../core/engine/protocol.ts'
+import { formatHistoryOp } from '../view-model/scene/format-requests.ts'
+import type { SkippedLines } from '../core/history-formats/jepsen-event.ts'
+import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
+import type { CheckedHistory } from './check-json-output.ts'
+import { formatNumber } from '../view-model/narration/format-metrics.ts'
+import { formatVerdictMark, formatCountWithNoun, formatTableSection } from './text-output.ts'
+
+/** The result and output lines for one of several histories. */
+export interface HistorySummary {
+  readonly holds: boolean | null
+  readonly expected: ImportedHistory['expected']
+  readonly lines: readonly string[]
+}
+
+export function formatHistorySummary({
+  imported: { id, history, expected, leftOut, notes },
+  verdict,
+  ms,
+}: CheckedHistory): HistorySummary['lines'] {
+  const { holds } = verdict
+  const details = `${history.model}, ${formatCountWithNoun(history.calls.length, 'operation')}, ${formatNumber(ms)} ms`
+  const mismatch = matchesExpected({ holds, expected }) === false ? ` (expected: ${expected})` : ''
+  const more = [
+    ...(holds === true && !('rule' in verdict) ? [] : [formatReason(verdict)]),
+    ...(leftOut ? [formatIgnoredLines(leftOut)] : []),
+    ...noteLines(notes),
+  ]
+  return [`${formatVerdictMark(holds)} ${id}  ${details}${mismatch}`, ...more.map((line) => `    ${line}`)]
+}
+
+function formatTotals(rows: readonly HistorySummary[]): string {
+  const count = (wanted: boolean | null) => rows.filter(({ holds }) => holds === wanted).length
+  const compared = rows.map(matchesExpected).filter((result) => result !== undefined)
+  const agreed = compared.filter(Boolean).length
+  return [
+    `${formatCountWithNoun(rows.length, 'history', 'histories')}: ${formatCountWithNoun(count(true), 'holds', 'hold')}, ${formatNumber(count(false))} violated, ${formatNumber(count(null))} undecided`,
+    ...(compared.length > 0 ? [`${formatNumber(agreed)} of ${formatNumber(compared.length)} as expected`] : []),
+  ].join('; ')
+}
+
+/** Returns whether the result matches the expected one, or `undefined` if either is unknown. */
+const matchesExpected = ({ holds, expected }: Omit<HistorySummary, 'lines'>): boolean | undefined =>
+  expected === undefined || expected === 'unknown' || holds === null ? undefined : holds === (expected === 'ok')
+
+/** With more histories than this, only failed, undecided and unexpected results are listed. */
+const MAX_LISTED_HISTORIES = 100
+const MAX_LISTED_FAILURES = 20
+
+/** Formats the results of several histories with totals. Long lists are cut to the worst results. */
+export function formatHistoryList(rows: readonly HistorySummary[], showAll: boolean): readonly string[] {
+  const total = formatTotals(rows)
+  if (showAll || rows.length <= MAX_LISTED_HISTORIES) return [...rows.flatMap(({ lines }) => lines), '', total]
+  const isUnexpected = (row: HistorySummary): boolean => matchesExpected(row) === false
+  const notable = rows.filter((row) => row.holds !== true || isUnexpected(row))
+  const worst = notable
+    .toSorted((a, b) => Number(isUnexpected(b)) - Number(isUnexpected(a)))
+    .slice(0, MAX_LISTED_FAILURES)
+  return [
+    total,
+    ...(worst.length > 0 ? ['', ...worst.flatMap(({ lines }) => lines)] : []),
+    '',
+    `--all lists all ${formatNumber(rows.length)} histories.`,
+  ]
+}
+
+/** Formats the full report for a single history. `showAll` disables truncation. */
+export function formatHistoryDetails({ imported, verdict, ms }: CheckedHistory, showAll = false): readonly string[] {
+  const { id, history } = imported
+  return [
+    `${formatVerdictMark(verdict.holds)} ${id}: ${formatHeadline(verdict)}`,
+    formatReason(verdict),
+    `${history.model}, ${formatCountWithNoun(history.calls.length, 'operation')}, ${formatNumber(ms)} ms`,
+    ...('rule' in verdict ? [verdict.rule] : []),
+    ...formatAssumptions(imported),
+    ...noteLines(imported.notes),
+    ...(imported.leftOut ? [formatIgnoredLines(imported.leftOut)] : []),
+    ...('part' in verdict ? formatCounterexample(verdict, imported, showAll) : []),
+    ...('rule' in verdict ? formatViolatingOps(verdict, imported, showAll) : []),
+    ...('anomalies' in verdict ? formatAnomalies(verdict, imported, showAll) : []),
+  ]
+}
+
+const noteLines = (notes: readonly string[] = []): readonly string[] => notes.map((note) => `Note: ${note}`)
+
+/** Returns the verdict's explanation, with the CLI flag under which the history would pass, if any. */
+function formatReason(verdict: HistoryCheckResult): string {
+  const { holdsIf, holdsAs } = { holdsIf: undefined, holdsAs: undefined, ...verdict }
+  const flag = holdsIf ? `--initial ${formatInitial(holdsIf)}` : holdsAs && `--model ${holdsAs}`
+  return flag === undefined ? verdict.why : verdict.why.replace(/\.$/, ` (${flag}).`)
+}
+
+const formatInitial = (initial: InitialValue): string =>
+  initial === 'any' ? 'any' : initial.value === null ? 'nil' : toJsonWithEdn(initial.value)
+
+/** Lists the assumed model and initial value, and the flags that override them. */
+function formatAssumptions({ history: { model, initial }, assumed }: ImportedHistory): readonly string[] {
+  const unknown = model === 'rw-register' ? 'a value that no transaction writes' : 'whatever was read first'
+  const first = initial === 'any' ? unknown : formatInitial(initial)
+  const parts = [
+    ...(assumed.model === undefined ? [] : [`${model}, since ${assumed.model} (else --model NAME)`]),
+    ...(assumed.initial === undefined || ['mutex', 'echo', 'unique-ids'].includes(model)
+      ? []
+      : [`at first ${first} (else --initial VALUE)`]),
+  ]
+  return parts.length === 0 ? [] : [`Assumed: ${parts.join('; ')}.`]
+}
+
+/** Describes the input lines that were ignored, in case one of them was meant to be an operation. */
+const formatIgnoredLines = ({ count, line, text }: SkippedLines): string =>
+  `Left out, as nothing is judged by it: ${count === 1 ? '' : `${formatNumber(count)} lines, the first `}line ${line}: ${text.length > MAX_EXCERPT_LENGTH ? `${text.slice(0, MAX_EXCERPT_LENGTH)}…` : text}`
+
+const MAX_EXCERPT_LENGTH = 80
+
+function formatHeadline(verdict: HistoryCheckResult): string {
+  if (verdict.holds === null) return 'undecided'
+  if ('rule' in verdict) return verdict.holds ? "valid by Maelstrom's rule" : "invalid by Maelstrom's rule"
+  if ('anomalies' in verdict) return formatAnomalyCount(verdict.anomalies.length)
+  return verdict.holds ? 'linearizable' : 'not linearizable'
+}
+
+const formatAnomalyCount = (count: number): string =>
+  count === 0 ? 'no anomaly' : count === 1 ? 'an anomaly' : `${formatNumber(count)} anomalies`
+
+/** The row limit for tables. Long orders show their last rows, which matter most. */
+const MAX_ROWS = 20
+
+function formatCounterexample(
+  { culprit, part, order, places }: LinearizabilityViolation,
+  imported: ImportedHistory,
+  showAll: boolean,
+): readonly string[] {
+  const limit = showAll ? Infinity : MAX_ROWS
+  const calls = new Map(imported.history.calls.map((call) => [call.id, call]))
+  const toRows = (ids: readonly string[]) =>
+    ids
+      .slice(-limit)
+      .map((id) => calls.get(id))
+      .filter((call) => call !== undefined)
+      .map((call) => [call.id === culprit ? '→' : ' ', ...formatCallCells(call, imported)])
+  const describePosition = (id: string | null) => {
+    const call = id === null ? undefined : calls.get(id)
+    return call ? `after ${formatCallText(call)} of ${formatCallSpan(call, imported)}` : 'before all'
+  }
+  const truncationNote = ({ length }: readonly string[]) =>
+    length > limit ? `: the last ${limit} of ${formatNumber(length)} (--all lists them)` : ''
+  return [
+    ...formatTableSection(`The smallest part that has no order by itself${truncationNote(part)}`, toRows(part)),
+    ...formatTableSection(`The longest order without the call marked →${truncationNote(order)}`, toRows(order)),
+    ...formatTableSection(
+      'The places tried for it',
+      places.map(({ after, why }) => [describePosition(after), why]),
+    ),
+  ]
+}
+
+function formatViolatingOps(
+  { operations }: WorkloadResult,
+  imported: ImportedHistory,
+  showAll: boolean,
+): readonly string[] {
+  const listed = new Set(showAll ? operations : operations.slice(0, MAX_ROWS))
+  const calls = imported.history.calls.filter(({ id }) => listed.has(id))
+  const part =
+    listed.size < operations.length ? `: ${listed.size} of ${formatNumber(operations.length)} (--all lists them)` : ''
+  return formatTableSection(
+    `The operations involved${part}`,
+    calls.map((call) => formatCallCells(call, imported)),
+  )
+}
+
+/** Formats the first anomaly of each kind with a count, followed by the transactions involved. */
+function formatAnomalies(
+  { anomalies: found }: IsolationResult,
+  imported: ImportedHistory,
+  showAll: boolean,
+): readonly string[] {
+  const kinds = showAll ? found.map((anomaly) => [anomaly]) : groupAnomaliesByType(found)
+  const shown = kinds.flatMap(([first]) => first ?? [])
+  const involved = new Set(shown.flatMap(({ transactions }) => transactions))
+  const calls = imported.history.calls.filter(({ id }) => involved.has(id))
+  const listed = showAll ? calls : calls.slice(0, MAX_ROWS)
+  const isTruncated = shown.length < found.length || listed.length < calls.length
+  return [
+    ...formatTableSection(
+      'Anomalies',
+      kinds.flatMap(([first, ...more]) => {
+        if (!first) return []
+        const { type, called, why } = first
+        const name = called === undefined ? type : `${type} (${called})`
+        return [[more.length === 0 ? name : `${name} × ${formatNumber(more.length + 1)}`, why]]
+      }),
+    ),
+    ...formatTableSection(
+      'Their transactions',
+      listed.map((call) => [call.id, ...formatCallCells(call, imported)]),
+    ),
+    ...(isTruncated ? ['', '--all lists every one of them, with all its transactions.'] : []),
+  ]
+}
+
+const formatCallCells = (call: Call, imported: ImportedHistory) => [
+  formatCallSpan(call, imported),
+  `process ${call.process}`,
+  formatCallText(call),
+]
+
+/** Formats a call's start and end as line numbers if known, otherwise as milliseconds or event indexes. */
+function formatCallSpan({ id, when, location = when }: Call, { lines }: ImportedHistory): string {
+  const [callLine, returnLine] = lines?.get(id) ?? []
+  if (callLine !== undefined) return `line ${callLine} – ${returnLine ?? '?'}`
+  const { unit, start, end } = location
+  if (unit !== 'us') return `${unit} ${start} – ${end ?? '?'}`
+  return `${microsToMs(start)} – ${end === undefined ? '?' : microsToMs(end)} ms`
+}
+
+/** Formats a call, such as `read x → 3`, `x = 4` or `append 2 to x (unknown)`. */
+const formatCallText = (call: Call): string =>
+  `${formatHistoryOp(toDisplayCall(call))}${call.outcome === 'ok' ? '' : ` (${call.outcome})`}`

@@ -1,0 +1,271 @@
+import { checkBatchExpectations, type ExpectationResult } from '../core/checkers/expectations.ts'
+import type { Verdict } from '../core/checkers/verdict.ts'
+import type { Protocol } from '../core/engine/protocol.ts'
+import type { Scenario } from '../core/engine/scenario.ts'
+import { writeEdnHistory } from '../core/history-formats/write-edn.ts'
+import { writeJsonHistory } from '../core/history-formats/write-json.ts'
+import { getFaultBands } from '../view-model/scene/fault-intervals.ts'
+import { formatShiVizLog } from '../view-model/scene/shiviz-export.ts'
+import { getOutcomeColumns, toRunOutcome } from '../runtime/batch/outcome.ts'
+import { computeBatchTotals, type BatchTotals } from '../runtime/batch/totals.ts'
+import { Run } from '../runtime/run.ts'
+import {
+  runToEnd,
+  getExportedHistory,
+  getVariantCost,
+  type FinishedRun,
+  type VariantCost,
+} from '../runtime/verdicts.ts'
+import { faultSearchCommand, disableSafetyRules } from './fault-search-command.ts'
+import {
+  printError,
+  parseEnumOption,
+  printLines,
+  printText,
+  parseCliArgs,
+  UsageError,
+  parseIntegerOption,
+  type ExitStatus,
+} from './command.ts'
+import { buildRunReport } from './sim-json-output.ts'
+import { openScenarioInput, type ScenarioInput } from './scenario-input.ts'
+import { joinCommand } from './sweep-shards.ts'
+import { isSweepRequested, sweepCommand, sweepOptions, sweepUsage } from './sweep-command.ts'
+import {
+  formatExpectationResults,
+  formatRunReport,
+  formatBatchTotals,
+  formatTraceLines,
+  formatUndecidedChecks,
+} from './sim-text-output.ts'
+import { headlessBudget, unlimitedBudget, type RunBudget } from '../core/engine/budget.ts'
+
+const usage = `Plays a scenario to its end and says what became of it.
+
+  npm run -s sim -- <scenario id | file.json | link> [options]
+
+  --variant ID   one of the scenario's variants, such as fixed
+  --seed N       another seed
+  --seeds N      N runs, under its seed and the ones that follow
+  --until MS     another end, in ms of virtual time, however long it takes
+  --without RULE with that safety rule off; may be given more than once
+  --find N       tries at most N runs with random faults, the same on every machine, and prints the shortest scenario it finds in which a
+                 promise breaks because the last of these rules is off; with all rules on, one in which any promise breaks
+  --trace        every event
+  --json         one JSON object instead of text
+  --history F    what the clients asked and were answered instead, as edn (for Knossos and Elle) or json (for check),
+                 or all that the nodes did, as a log for shiviz
+
+Exit status: 0 every expectation of the scenario is met (an edited run has none), 1 one is not, 2 bad input,
+3 an expected check is undecided, or a required check cannot read the data of a program; with --find: 0 found, 3 nothing found.
+
+${sweepUsage}`
+
+/** Returns the step budget, which an explicit `--until` lifts. Without one, a file or link might never finish. */
+const getBudget = ({ untilMs }: SimOptions): RunBudget => (untilMs === undefined ? headlessBudget : unlimitedBudget)
+
+/** The limit for `--seeds`, needed because all results stay in memory until the end. */
+const MAX_SEEDS = 10_000
+
+interface SimOptions {
+  readonly seed?: number
+  readonly seeds?: number
+  readonly untilMs?: number
+  readonly find?: number
+  readonly trace: boolean
+  readonly json: boolean
+  readonly history?: HistoryFormat
+}
+
+export async function simCommand(args: readonly string[]): Promise<ExitStatus> {
+  if (args[0] === 'join') return joinCommand(args.slice(1))
+  const { values, positionals } = parseSimArgs(args)
+  if (values.help) {
+    console.log(usage)
+    return 0
+  }
+  const [name, ...more] = positionals
+  if (name === undefined || more.length > 0) {
+    throw new UsageError(`Found ${positionals.length} arguments; expected one scenario id, file or link.\n\n${usage}`)
+  }
+  const options = toSimOptions(values)
+  const input = applyOverrides(
+    disableSafetyRules(await openScenarioInput(name, values.variant), values.without ?? []),
+    options,
+  )
+  if (isSweepRequested(values)) return sweepCommand(input, values, options)
+  if (options.find !== undefined) return faultSearchCommand(input, options.find, options.json)
+  return options.seeds === undefined ? runSingle(input, options) : runBatch(input, options, options.seeds)
+}
+
+const parseSimArgs = (args: readonly string[]) =>
+  parseCliArgs(usage, args, {
+    variant: { type: 'string' },
+    seed: { type: 'string' },
+    seeds: { type: 'string' },
+    until: { type: 'string' },
+    without: { type: 'string', multiple: true },
+    find: { type: 'string' },
+    trace: { type: 'boolean', default: false },
+    json: { type: 'boolean', default: false },
+    history: { type: 'string' },
+    ...sweepOptions,
+  })
+
+function toSimOptions(values: ReturnType<typeof parseSimArgs>['values']): SimOptions {
+  const { seed, seeds, until, trace, json, history } = values
+  if (seed !== undefined && seeds !== undefined)
+    throw new UsageError('--seeds: found with --seed; expected one of the two')
+  if (trace && seeds !== undefined) throw new UsageError('--trace: found with --seeds; expected it with one run only')
+  if (history !== undefined && (trace || json || seeds !== undefined))
+    throw new UsageError('--history: found with --seeds, --trace or --json; expected it without them')
+  if (values.find !== undefined && (trace || seeds !== undefined || history !== undefined))
+    throw new UsageError('--find: found with --seeds, --trace or --history; expected it without them')
+  return {
+    ...(values.find !== undefined && { find: parseIntegerOption('find', values.find, 1, 10_000_000) }),
+    ...(seed !== undefined && { seed: parseIntegerOption('seed', seed, 0, Number.MAX_SAFE_INTEGER) }),
+    ...(seeds !== undefined && { seeds: parseIntegerOption('seeds', seeds, 1, MAX_SEEDS) }),
+    ...(until !== undefined && { untilMs: parseUntilMs(until) }),
+    trace,
+    json,
+    ...(history !== undefined && { history: parseEnumOption('history', history, HISTORY_FORMATS) }),
+  }
+}
+
+function parseUntilMs(text: string): number {
+  if (/^\d{1,12}(\.\d{1,3})?$/.test(text) && Number(text) > 0) return Number(text)
+  throw new UsageError(`--until: found '${text}'; expected more than 0 ms, with at most three decimals`)
+}
+
+/** Applies `--seed` and `--until`. Either discards a link's checksum; a different end also disables expectations. */
+function applyOverrides(input: ScenarioInput, { seed, untilMs }: SimOptions): ScenarioInput {
+  if (seed === undefined && untilMs === undefined) return input
+  const { shared: _, ...rest } = input
+  const change = (scenario: Scenario): Scenario => ({
+    ...scenario,
+    seed: seed ?? scenario.seed,
+    endMs: untilMs ?? scenario.endMs,
+  })
+  return {
+    ...rest,
+    origin: change(input.origin),
+    scenario: change(input.scenario),
+    isEdited: input.isEdited || (untilMs !== undefined && untilMs !== input.scenario.endMs),
+  }
+}
+
+function runSingle(input: ScenarioInput, options: SimOptions): ExitStatus {
+  const { trace, json, history } = options
+  const { scenario, protocol, variant } = input
+  const run = runToEnd(scenario, protocol, scenario.seed, getBudget(options))
+  warnOnChecksumMismatch(input, run)
+  const expectations = input.isEdited ? [] : run.expectationResults
+  const status = getExitStatus(expectations, run.verdicts, scenario)
+  if (history) {
+    printText(exportHistory(recordRun(scenario, protocol, run.plan.budget), history))
+    return status
+  }
+  const report = buildRunReport(run, variant, computeCost(input, run, options))
+  const events = trace ? recordRun(scenario, protocol, run.plan.budget).timeline.trace : undefined
+  if (json) {
+    printText(JSON.stringify({ ...report, ...(events && { trace: events }) }, null, 2))
+  } else {
+    printLines([
+      ...(events ? [...formatTraceLines(events, run.plan), ''] : []),
+      ...formatRunReport(run, report),
+      ...formatExpectationResults(expectations),
+    ])
+  }
+  return status
+}
+
+function runBatch({ scenario, protocol, isEdited }: ScenarioInput, options: SimOptions, runs: number): ExitStatus {
+  const { json } = options
+  const { totals, expectations: all, undecided } = runSeeds(scenario, protocol, runs, getBudget(options))
+  const expectations = isEdited ? [] : all
+  if (json) printText(JSON.stringify(totals, null, 2))
+  else
+    printLines([
+      ...formatBatchTotals(totals),
+      ...formatUndecidedChecks(undecided),
+      ...formatExpectationResults(expectations),
+    ])
+  return getExitStatus(expectations, undecided, scenario)
+}
+
+/** Returns the cost of an unedited variant by comparing its metrics with a run of the base scenario. */
+function computeCost(
+  { origin, variant, protocol, isEdited }: ScenarioInput,
+  run: FinishedRun,
+  options: SimOptions,
+): VariantCost | undefined {
+  const chosen = origin.variants?.find(({ id }) => id === variant)
+  if (chosen?.price === undefined || isEdited) return undefined
+  const { measures } = runToEnd(origin, protocol, origin.seed, getBudget(options))
+  return getVariantCost(chosen, protocol, measures, run.measures)
+}
+
+function recordRun(scenario: Scenario, protocol: Protocol, budget: RunBudget) {
+  const run = Run.create(scenario, protocol, undefined, budget)
+  run.timeline.advanceTo(run.plan.endsAt)
+  return run
+}
+
+/** Warns if a shared link now replays differently than when it was created. */
+function warnOnChecksumMismatch({ shared, protocol }: ScenarioInput, run: FinishedRun): void {
+  if (!shared || shared.checksum === run.checksum) return
+  const why =
+    shared.protocolVersion === protocol.version
+      ? 'the scenario has changed since it was made'
+      : `it was made with version ${shared.protocolVersion} of ${protocol.id}, and this is version ${protocol.version}`
+  printError(`This is not the run that was shared (checksum ${shared.checksum}, now ${run.checksum}): ${why}.`)
+}
+
+/** Returns the exit status. Required checks are the expected ones and `checks.also`, or all if nothing is expected. */
+function getExitStatus(
+  expectations: readonly ExpectationResult[],
+  verdicts: readonly Verdict[],
+  { checks }: Scenario,
+): ExitStatus {
+  const unmet = expectations.filter(({ met }) => !met)
+  if (unmet.length > 0) return unmet.every(({ isUndecided }) => isUndecided) ? 3 : 1
+  const isRequired = (check: string) => expectations.length === 0 || checks?.also?.includes(check) === true
+  return verdicts.some(({ check, lacksData }) => lacksData && isRequired(check)) ? 3 : 0
+}
+
+/** Runs the scenario with `runs` consecutive seeds, starting from its own. */
+function runSeeds(
+  scenario: Scenario,
+  protocol: Protocol,
+  runs: number,
+  budget: RunBudget,
+): {
+  readonly totals: BatchTotals
+  readonly expectations: readonly ExpectationResult[]
+  readonly undecided: readonly Verdict[]
+} {
+  const results = Array.from({ length: runs }, (_, i) => {
+    const run = runToEnd(scenario, protocol, scenario.seed + i, budget)
+    const { verdicts, measures } = run
+    return { verdicts, measures, outcome: toRunOutcome(run) }
+  })
+  return {
+    totals: computeBatchTotals(
+      getOutcomeColumns(protocol, scenario),
+      results.map(({ outcome }) => outcome),
+    ),
+    expectations: checkBatchExpectations(scenario.expect, results),
+    undecided: results.flatMap(({ verdicts }) => verdicts.filter(({ lacksData }) => lacksData)),
+  }
+}
+
+const HISTORY_FORMATS = ['edn', 'json', 'shiviz'] as const
+type HistoryFormat = (typeof HISTORY_FORMATS)[number]
+
+/** Exports the client history as EDN or JSON, or all node events as a ShiViz log. */
+function exportHistory(run: Run, format: HistoryFormat): string {
+  const { plan, timeline } = run
+  if (format === 'shiviz') return formatShiVizLog({ plan, trace: timeline.trace })
+  const history = getExportedHistory(run, getFaultBands(run, timeline.frontier))
+  return format === 'edn' ? writeEdnHistory(history) : writeJsonHistory(history, plan.scenario.id)
+}

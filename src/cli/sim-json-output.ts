@@ -1,0 +1,48 @@
+import type { Verdict } from '../core/checkers/verdict.ts'
+import { microsToMs, type Protocol } from '../core/engine/protocol.ts'
+import type { OperationRecord, World } from '../core/engine/world.ts'
+import type { FinishedRun, VariantCost } from '../runtime/verdicts.ts'
+
+/** Builds the `sim --json` output for one run. Other programs read it, so its keys must not change. */
+export function buildRunReport(run: FinishedRun, variant: string | undefined, price: VariantCost | undefined) {
+  const { plan, world } = run
+  return {
+    scenario: plan.scenario.id,
+    protocol: plan.protocol.id,
+    seed: plan.seed,
+    variant: variant ?? null,
+    endMs: microsToMs(plan.endsAt),
+    events: run.events,
+    checksum: run.checksum,
+    nodes: summarizeNodes(world, plan.protocol),
+    operations: countOutcomes(world.operations),
+    verdicts: run.verdicts.map(toVerdictJson),
+    measures: run.measures,
+    ...(price && { price }),
+  }
+}
+export type RunReport = ReturnType<typeof buildRunReport>
+
+const summarizeNodes = ({ nodes }: World, protocol: Protocol) =>
+  Object.fromEntries(
+    nodes.map(({ state }) => {
+      const { epoch } = protocol.view(state)
+      const { up, role, leaf } = state
+      const data = protocol.replica(state)
+      return [state.id, { up, role, state: leaf.path, ...(epoch !== undefined && { epoch }), data }]
+    }),
+  )
+
+function countOutcomes(operations: readonly OperationRecord[]) {
+  const counts = { ok: 0, failed: 0, unknown: 0, open: 0 }
+  for (const { outcome } of operations) counts[outcome]++
+  return counts
+}
+
+const toVerdictJson = ({ check, holds, at, why, evidence }: Verdict) => ({
+  check,
+  holds,
+  ...(at !== undefined && { atMs: microsToMs(at) }),
+  why,
+  evidence,
+})

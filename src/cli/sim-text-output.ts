@@ -1,0 +1,104 @@
+import type { ExpectationResult } from '../core/checkers/expectations.ts'
+import type { Verdict } from '../core/checkers/verdict.ts'
+import type { Plan } from '../core/engine/plan.ts'
+import type { TraceEvent } from '../core/engine/trace.ts'
+import { formatTime } from '../view-model/scene/display-names.ts'
+import { convertTimeUnits, narrateEvent } from '../view-model/scene/narrate.ts'
+import { formatDuration } from '../view-model/scene/format-duration.ts'
+import type { FinishedRun, VariantCost } from '../runtime/verdicts.ts'
+import type { RunReport } from './sim-json-output.ts'
+import type { BatchTotals } from '../runtime/batch/totals.ts'
+import { formatNumber } from '../view-model/narration/format-metrics.ts'
+import { formatVerdictMark, formatCountWithNoun, formatTableSection } from './text-output.ts'
+
+/** Formats the run's length in exact milliseconds, or in the protocol's own time unit if it has one. */
+const formatRunLength = ({ endsAt, protocol }: Plan): string =>
+  protocol.timeUnit === undefined ? `${formatNumber(endsAt / 1000)} ms` : formatDuration(endsAt, protocol)
+
+export function formatRunReport(run: FinishedRun, report: RunReport): readonly string[] {
+  const { scenario } = run.plan
+  const { operations } = report
+  const variant = report.variant === null ? '' : `, variant ${report.variant}`
+  return [
+    `${scenario.id} · ${scenario.title}${variant}`,
+    `${report.protocol}, seed ${report.seed}, ${formatRunLength(run.plan)}, ${formatCountWithNoun(report.events, 'event')}, checksum ${report.checksum}`,
+    ...formatTableSection(
+      'Verdicts',
+      run.verdicts.map(({ check, holds, why }) => [formatVerdictMark(holds), check, convertTimeUnits(why, run.plan)]),
+    ),
+    ...formatTableSection('Measures', metricRows(report.measures)),
+    ...formatTableSection('Operations', [
+      [`${operations.ok} ok, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.open} open`],
+    ]),
+    ...formatTableSection(
+      'Nodes',
+      Object.entries(report.nodes).map(([id, { up, role, state, epoch }]) => [
+        id,
+        up,
+        role,
+        epoch === undefined ? state : `${state}, epoch ${epoch}`,
+      ]),
+    ),
+    ...(report.price ? formatTableSection('Price', [[formatCost(report.price)]]) : []),
+  ]
+}
+
+const metricRows = (measures: Readonly<Record<string, number | null>>) =>
+  Object.entries(measures).map(([name, value]) => [name, value === null ? '–' : formatNumber(value)])
+
+function formatCost(cost: VariantCost): string {
+  if ('words' in cost) return cost.words
+  const [broken, fixed] = [cost.broken, cost.fixed].map((value) => (value === null ? '–' : formatNumber(value)))
+  return `${cost.name}: ${broken} → ${fixed} ${cost.unit}`
+}
+
+export const formatBatchTotals = ({ runs, verdicts, measures, notYet = {} }: BatchTotals): readonly string[] => [
+  formatCountWithNoun(runs, 'run'),
+  ...formatTableSection(
+    'Verdicts',
+    verdicts.map(({ check, held, broke, undecided }) => [
+      check,
+      `held ${held}, broke ${broke}, undecided ${undecided}`,
+    ]),
+  ),
+  ...formatTableSection('Measures', [
+    ['', 'min', 'mean', 'median', 'p95', 'max'],
+    ...Object.entries(measures).map(([name, stats]) => [
+      name,
+      ...(stats
+        ? [stats.min, stats.mean, stats.median, stats.p95, stats.max].map(formatNumber)
+        : ['–', '–', '–', '–', '–']),
+    ]),
+  ]),
+  ...formatTableSection(
+    'Not yet: above, these count only as far as they had come when the run ended',
+    Object.entries(notYet).map(([name, count]) => [
+      name,
+      `not over in ${count} of ${formatCountWithNoun(runs, 'run')}`,
+    ]),
+  ),
+]
+
+/** Formats a section with the first reason given for each undecided check. */
+export const formatUndecidedChecks = (verdicts: readonly Verdict[]): readonly string[] =>
+  formatTableSection(
+    'Undecided',
+    [...new Map(verdicts.toReversed().map(({ check, why }) => [check, why]))].toReversed(),
+  )
+
+export const formatExpectationResults = (results: readonly ExpectationResult[]): readonly string[] =>
+  formatTableSection(
+    'Expected',
+    results.map(({ met, isUndecided, why }) => [formatVerdictMark(isUndecided ? null : met), why]),
+  )
+
+/** The precision of trace times: simulated days are shown with three decimals, like milliseconds. */
+const TIME_PRECISION = 1000
+
+export function formatTraceLines(trace: readonly TraceEvent[], plan: Plan): readonly string[] {
+  const times = trace.map(({ at }) =>
+    plan.protocol.timeUnit === undefined ? `${(at / 1000).toFixed(3)} ms` : formatTime(at, plan, TIME_PRECISION),
+  )
+  const width = times.at(-1)?.length ?? 0
+  return trace.map((event, i) => `${times[i]?.padStart(width)}  ${narrateEvent(event, { plan, trace })}`)
+}

@@ -1,0 +1,145 @@
+import { createPlan } from '../core/engine/plan.ts'
+import {
+  getParameterScale,
+  getDefaultSweepValues,
+  type SweepParameter,
+  type ParameterValue,
+} from '../runtime/batch/parameters.ts'
+import { hasFixedDelays, withJitter } from '../runtime/batch/jitter.ts'
+import { getOutcomeColumns } from '../runtime/batch/outcome.ts'
+import { DEFAULT_SWEEP_STEPS, getRangeValues } from '../runtime/batch/sweep-values.ts'
+import { parseEnumOption, printLines, printText, UsageError, type ExitStatus } from './command.ts'
+import type { ScenarioInput } from './scenario-input.ts'
+import {
+  findSweepParameter,
+  getCliSweepParameters,
+  buildSweepGrid,
+  sweepLimits,
+  runSweepPoint,
+  type SweepJob,
+  type SweepShard,
+} from './sweep-job.ts'
+import { serializeShard } from './sweep-shards.ts'
+import { formatParameterList, printSweep, parseMetricIds } from './sweep-report.ts'
+import { formatCountWithNoun } from './text-output.ts'
+
+export const sweepUsage = `Turn one dial, see the curve:
+
+  --dials        what can be turned in this scenario, and the usual values of each
+  --sweep D      a dial at its usual values; D=10..200/5 at five from 10 to 200; D=10,20,50 at these. Twice: a curve for each value
+                 of the second. Each point has 200 runs, unless --seeds says otherwise. Exit status 3: a point cannot be played.
+  --read ID      the measure or check to show, instead of the usual one (with --json: instead of all); may be repeated
+  --vary-delays  a delay that is fixed varies: 10 ms become 8 to 15 ms
+  --shard I/N    only the Ith of N parts, as JSON for:  sim join part-*.json [--read ID] [--json]`
+
+export const sweepOptions = {
+  dials: { type: 'boolean' },
+  sweep: { type: 'string', multiple: true },
+  read: { type: 'string', multiple: true },
+  'vary-delays': { type: 'boolean' },
+  shard: { type: 'string' },
+} as const
+
+interface SweepFlags {
+  readonly dials?: boolean
+  readonly sweep?: readonly string[]
+  readonly read?: readonly string[]
+  readonly 'vary-delays'?: boolean
+  readonly shard?: string
+}
+
+interface RunOptions {
+  readonly seeds?: number
+  readonly untilMs?: number
+  readonly json: boolean
+}
+
+const DEFAULT_SEEDS = 200
+
+/** Returns true if the flags request a sweep. Throws `UsageError` if sweep and single-run flags are mixed. */
+export function isSweepRequested(flags: SweepFlags & Readonly<Record<string, unknown>>): boolean {
+  const hasSweepFlag = flags.sweep !== undefined || flags.dials === true
+  const misplaced = (hasSweepFlag ? ['trace', 'history', 'find'] : Object.keys(sweepOptions)).find(
+    (option) => flags[option],
+  )
+  if (misplaced === undefined) return hasSweepFlag
+  throw new UsageError(
+    hasSweepFlag
+      ? `--${misplaced}: found with --sweep or --dials; expected it without them`
+      : `--${misplaced}: found without --sweep; expected it with one`,
+  )
+}
+
+export function sweepCommand(
+  { scenario, protocol }: ScenarioInput,
+  flags: SweepFlags,
+  { seeds = DEFAULT_SEEDS, untilMs, json }: RunOptions,
+): ExitStatus {
+  const plan = createPlan(flags['vary-delays'] && hasFixedDelays(scenario) ? withJitter(scenario) : scenario, protocol)
+  const known = getCliSweepParameters(plan)
+  const { sweep: specs = [], read = [] } = flags
+  if (flags.dials) {
+    printLines(formatParameterList(known, plan))
+    return 0
+  }
+  if (specs.length > 2) throw new UsageError(`--sweep: found ${specs.length} dials; expected one or two`)
+  const axes = specs.map((text) => parseSweepAxis(text, known))
+  const job: SweepJob = { scenario: plan.scenario, dials: axes, seeds, isUnbounded: untilMs !== undefined }
+  const metrics = parseMetricIds(read, getOutcomeColumns(protocol, plan.scenario))
+  const grid = buildSweepGrid(job, protocol)
+  const shard = flags.shard === undefined ? undefined : parseShard(flags.shard, seeds, grid.points.length)
+  if (shard && read.length > 0)
+    throw new UsageError('--read: found with --shard; expected it with join, as a part holds all there is to read')
+  const results = grid.points.map((point) => runSweepPoint(point, job, protocol, shard ?? { nth: 1, of: 1 }))
+  if (!shard) return printSweep({ job, ...grid, results }, metrics, json)
+  printText(serializeShard(job, protocol, shard, results))
+  return 0
+}
+
+function parseSweepAxis(text: string, known: readonly SweepParameter[]): SweepJob['dials'][number] {
+  const [id = '', ...rest] = text.split('=')
+  const parameter = findSweepParameter(id, known)
+  return {
+    id,
+    values: rest.length === 0 ? getDefaultSweepValues(parameter) : parseSweepValues(rest.join('='), parameter),
+  }
+}
+
+const NUMBER = String.raw`-?\d{1,12}(?:\.\d{1,3})?`
+const RANGE = new RegExp(String.raw`^(${NUMBER})\.\.(${NUMBER})(?:/(\d+))?$`)
+const LIST = new RegExp(`^${NUMBER}(?:,${NUMBER})*$`)
+
+function parseSweepValues(text: string, parameter: SweepParameter): readonly ParameterValue[] {
+  const scale = getParameterScale(parameter)
+  if (!scale) {
+    const all = getDefaultSweepValues(parameter)
+    const chosen = new Set(
+      text.split(',').map((item) => parseEnumOption(`sweep ${parameter.id}`, item, all.map(String))),
+    )
+    return all.filter((value) => chosen.has(String(value)))
+  }
+  const [, from, to, steps = DEFAULT_SWEEP_STEPS] = RANGE.exec(text) ?? []
+  if (from !== undefined && Number(steps) >= 2 && Number(steps) <= sweepLimits.values) {
+    return getRangeValues({ from: Number(from), to: Number(to), steps: Number(steps) }, scale)
+  }
+  const listed = LIST.test(text) ? [...new Set(text.split(',').map(Number))] : []
+  if (listed.length > 0 && listed.length <= sweepLimits.values) return listed.toSorted((a, b) => a - b)
+  throw new UsageError(
+    `--sweep ${parameter.id}: found '${text}'; expected from..to/steps (10..200/5) or a list (10,20,50), of at most ${sweepLimits.values} numbers with at most three decimals`,
+  )
+}
+
+function parseShard(text: string, seeds: number, points: number): SweepShard {
+  const [nth = 0, of = 0] = /^\d+\/\d+$/.test(text) ? text.split('/').map(Number) : []
+  if (nth < 1 || nth > of || of > seeds) {
+    throw new UsageError(
+      `--shard: found '${text}'; expected a part of so many, from 1/16 to 16/16 say, and no more parts than the ${formatCountWithNoun(seeds, 'seed')}`,
+    )
+  }
+  const minShards = Math.ceil(seeds / Math.floor(sweepLimits.runsPerShard / points))
+  if (of < minShards)
+    throw new UsageError(
+      `--shard: found '${text}'; expected ${minShards} parts or more, so that each has at most ${sweepLimits.runsPerShard} runs`,
+    )
+  return { nth, of }
+}

@@ -1,0 +1,200 @@
+import * as v from 'valibot'
+import { inputLimits } from '../core/engine/input-limits.ts'
+import type { Protocol } from '../core/engine/protocol.ts'
+import { isRecord, ScenarioError } from '../core/engine/errors.ts'
+import { parseWithSchema, parseScenario } from '../core/engine/parse-scenario.ts'
+import {
+  objectSchema,
+  booleanSchema,
+  listSchema,
+  numberSchema,
+  recordSchema,
+  textSchema,
+  boundedTextSchema,
+  integerRangeSchema,
+} from '../core/engine/schema.ts'
+import { loadProtocolFor } from '../content/protocol-registry.ts'
+import {
+  VERDICT_VIOLATED,
+  VERDICT_HELD,
+  mergeOutcomes,
+  getOutcomeColumns,
+  VERDICT_UNDECIDED,
+} from '../runtime/batch/outcome.ts'
+import { parseCliArgs, UsageError, type ExitStatus } from './command.ts'
+import { readJsonFile } from './scenario-input.ts'
+import {
+  buildSweepGrid,
+  sweepLimits,
+  getShardSeeds,
+  type SweepGridPoint,
+  type SweepJob,
+  type SweepPointResult,
+  type SweepShard,
+} from './sweep-job.ts'
+import { printSweep, parseMetricIds } from './sweep-report.ts'
+
+/** Writes and reads sweep shard files, and implements `sim join`, which merges them. */
+
+const usage = `Joins the parts of a sweep (sim --sweep … --shard I/N), and prints what the whole sweep would have.
+
+  npm run -s sim -- join part-*.json [--read ID] [--json]`
+
+const FORMAT = 'faultline sweep part 1'
+
+/** Identifies the protocol version and column order. Outcomes are positional, so shards must match on both. */
+function getColumnSignature(protocol: Protocol): readonly string[] {
+  const { checks, measures } = getOutcomeColumns(protocol)
+  return [`${protocol.id} ${protocol.version}`, ...[...checks, ...measures].map(({ id }) => id)]
+}
+
+export const serializeShard = (
+  job: SweepJob,
+  protocol: Protocol,
+  shard: SweepShard,
+  played: readonly SweepPointResult[],
+): string => JSON.stringify({ format: FORMAT, shard, program: getColumnSignature(protocol), job, played })
+
+const seed = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
+const seeds = integerRangeSchema(1, sweepLimits.runs)
+const value = v.union([numberSchema, textSchema, booleanSchema], 'a number, text, true or false')
+const nonEmptyList = <const Item extends v.GenericSchema>(item: Item, maxLength: number) =>
+  v.pipe(listSchema(item, maxLength), v.minLength(1, 'a list of one or more'))
+const headerSchema = objectSchema({
+  format: textSchema,
+  shard: v.pipe(
+    objectSchema({ nth: seeds, of: seeds }),
+    v.check(({ nth, of }) => nth <= of, 'one of so many parts'),
+  ),
+  program: listSchema(textSchema),
+  job: objectSchema({
+    scenario: recordSchema,
+    dials: nonEmptyList(objectSchema({ id: textSchema, values: nonEmptyList(value, sweepLimits.values) }), 2),
+    seeds,
+    isUnbounded: booleanSchema,
+  }),
+})
+const pointResultSchema = objectSchema({
+  outcomes: listSchema(
+    objectSchema({
+      seed,
+      checksum: textSchema,
+      verdicts: listSchema(v.picklist([VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED], 'a verdict')),
+      measures: listSchema(v.nullable(numberSchema)),
+      notYet: v.exactOptional(v.record(v.pipe(v.string(), v.digits()), numberSchema, 'numbers by their places')),
+    }),
+  ),
+  failure: v.optional(objectSchema({ seed, why: boundedTextSchema(inputLimits.paragraphChars) })),
+})
+
+interface ShardFile extends v.InferOutput<typeof headerSchema> {
+  readonly name: string
+  readonly results: readonly SweepPointResult[]
+}
+
+export async function joinCommand(args: readonly string[]): Promise<ExitStatus> {
+  const options = {
+    json: { type: 'boolean', default: false },
+    read: { type: 'string', multiple: true },
+  } as const
+  const { values, positionals } = parseCliArgs(usage, args, options)
+  if (values.help) {
+    console.log(usage)
+    return 0
+  }
+  const shards = positionals.map(readShardFile)
+  const [first] = shards
+  if (!first) throw new UsageError(`Found no file; expected all parts of a sweep.\n\n${usage}`)
+  assertAllShardsPresent(shards, first)
+  const job = { ...first.job, scenario: withFileName(first.name, () => parseScenario(first.job.scenario)) }
+  const protocol = await loadProtocolFor(job.scenario)
+  if (String(first.program) !== String(getColumnSignature(protocol))) {
+    throw new UsageError(
+      `'${first.name}' was played by another version of Faultline; join the parts with that one, or play them again.`,
+    )
+  }
+  const grid = buildSweepGrid(job, protocol)
+  for (const file of shards) assertShardComplete(file, job, grid.points)
+  const results = grid.points.map((_, index) => mergePointResults(shards.flatMap((file) => file.results[index] ?? [])))
+  return printSweep(
+    { job, ...grid, results },
+    parseMetricIds(values.read ?? [], getOutcomeColumns(protocol, job.scenario)),
+    values.json,
+  )
+}
+
+function readShardFile(name: string): ShardFile {
+  const json = readJsonFile(name, 'a part of a sweep', inputLimits.logFileBytes)
+  if (!isRecord(json) || json['format'] !== FORMAT || !Array.isArray(json['played'])) {
+    throw new UsageError(`'${name}' is no part of a sweep; expected what sim --sweep … --shard I/N prints.`)
+  }
+  const { played, ...header } = json
+  return withFileName(name, () => ({
+    ...parseWithSchema(headerSchema, header, ''),
+    name,
+    results: played.map((result, index) => parseWithSchema(pointResultSchema, result, `played[${index}]`)),
+  }))
+}
+
+function withFileName<T>(name: string, attempt: () => T): T {
+  try {
+    return attempt()
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error
+    throw new ScenarioError(`${name}, ${error.path}`, error.found, error.expected)
+  }
+}
+
+const MAX_LISTED_SHARDS = 10
+
+/** Throws `UsageError` if a shard belongs to another sweep, is duplicated, or is missing. */
+function assertAllShardsPresent(shards: readonly ShardFile[], first: ShardFile): void {
+  const getSweepKey = ({ job, program, shard }: ShardFile) => JSON.stringify([job, program, shard.of])
+  const [sweep, { of }] = [getSweepKey(first), first.shard]
+  const names = new Map<number, string>()
+  for (const file of shards) {
+    const {
+      name,
+      shard: { nth },
+    } = file
+    if (getSweepKey(file) !== sweep) {
+      throw new UsageError(
+        `'${name}' is a part of another sweep than '${first.name}'; expected parts that differ only in the I of --shard I/N.`,
+      )
+    }
+    const duplicate = names.get(nth)
+    if (duplicate !== undefined)
+      throw new UsageError(`'${duplicate}' and '${name}' are both part ${nth}/${of}; expected each part once.`)
+    names.set(nth, name)
+  }
+  const missing = Array.from({ length: of }, (_, i) => i + 1).filter((nth) => !names.has(nth))
+  if (missing.length === 0) return
+  const listed = missing.slice(0, MAX_LISTED_SHARDS).map((nth) => `${nth}/${of}`)
+  const more = missing.length > MAX_LISTED_SHARDS ? ` and ${missing.length - MAX_LISTED_SHARDS} more` : ''
+  throw new UsageError(`Found ${names.size} of ${of} parts; expected ${listed.join(', ')}${more} as well.`)
+}
+
+/** Throws `UsageError` unless the shard contains exactly the seeds assigned to it. */
+function assertShardComplete(
+  { name, shard, results }: ShardFile,
+  job: SweepJob,
+  points: readonly SweepGridPoint[],
+): void {
+  const expectedSeeds = getShardSeeds(job, shard)
+  const isComplete = ({ cell }: SweepGridPoint, index: number): boolean => {
+    const { outcomes = [], failure } = results[index] ?? {}
+    const actualSeeds = [...outcomes, ...(failure ? [failure] : [])].map((run) => run.seed)
+    return (
+      String(actualSeeds) ===
+      String('scenario' in cell ? expectedSeeds.slice(0, failure ? actualSeeds.length : undefined) : [])
+    )
+  }
+  if (results.length === points.length && points.every(isComplete)) return
+  throw new UsageError(`'${name}' has other runs than those of part ${shard.nth}/${shard.of}; play that part again.`)
+}
+
+/** Merges a point's results from all shards. Keeps the failure with the lowest seed, as an unsharded sweep would. */
+const mergePointResults = (shards: readonly SweepPointResult[]): SweepPointResult => ({
+  outcomes: shards.map(({ outcomes }) => outcomes).reduce(mergeOutcomes, []),
+  failure: shards.flatMap(({ failure }) => failure ?? []).toSorted((a, b) => a.seed - b.seed)[0],
+})
