@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test'
-import { long, mirrored } from '../src/ui/locale/pseudo.ts'
+import { longPseudoLocale, rtlPseudoLocale } from '../src/ui/locale/pseudo-locales.ts'
 import { violations } from './pages/measure.ts'
 import { drawerNames, open, ready } from './pages/page.ts'
 import { nextEvent, nextStop } from './pages/time.ts'
@@ -17,7 +17,7 @@ const data = /\b(Ana|Ben|true|false|SVG|PNG|WebM|GIF|[0-9A-Z]{4})\b|https?:\S+/g
 /** What depends on how long words are, and to which side they run; the rest is as in English, and held by `accessibility.spec.ts`. */
 const ofLength = ['scrollable-region-focusable', 'valid-lang', 'html-lang-valid']
 
-for (const tongue of [long, mirrored]) {
+for (const tongue of [longPseudoLocale, rtlPseudoLocale]) {
   for (const [size, viewport] of Object.entries(sizes)) {
     test.describe(`${tongue.lang} on a ${size}`, () => {
       test.use({ viewport, contextOptions: { reducedMotion: 'reduce' } })
@@ -34,7 +34,7 @@ for (const tongue of [long, mirrored]) {
               `${state}: not filled in`,
             )
             .toEqual([])
-          if (tongue === long) {
+          if (tongue === longPseudoLocale) {
             expect.soft(texts.filter(isPlain), `${state}: in no catalogue`).toEqual([])
           }
           expect.soft(await find(), state).toEqual([])

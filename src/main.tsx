@@ -11,13 +11,13 @@ import { isTraceLink } from './features/trace-viewer/store.ts'
 import { visited } from './features/onboarding/visited.ts'
 import { openWorkshop } from './features/workshop/enter.ts'
 import { workshopAddress } from './features/workshop/address.ts'
-import { Catching, Fallen } from './ui/components/error-boundary/ErrorBoundary.tsx'
+import { BaseErrorBoundary, FatalErrorPage } from './ui/components/error-boundary/ErrorBoundary.tsx'
 import { useUi } from './ui/state/ui-store.ts'
-import { themeOf } from './ui/state/theme.ts'
-import { speakAs } from './ui/locale/locale.ts'
+import { parseThemeParam } from './ui/state/theme.ts'
+import { loadLocaleFromQuery } from './ui/locale/locale.ts'
 import './ui/theme.css'
-import { openFirst, openWelcome, type Workspace } from './ui/state/workspace.ts'
-import { Waiting } from './ui/components/LongTaskProgress.tsx'
+import { openDefaultWorkspace, openWelcomeWorkspace, type Workspace } from './ui/state/workspace.ts'
+import { LongTaskProgress } from './ui/components/LongTaskProgress.tsx'
 
 /** What the address names (`?scenario=F1&variant=fixed`, or a link); what cannot be opened is told in words, over the page that opens without one. */
 async function openAddress(): Promise<Workspace> {
@@ -33,9 +33,9 @@ async function openAddress(): Promise<Workspace> {
   const rung = workshopAddress.read()
   if (!hasLink && scenario === null && rung === null) {
     const isNew = visited.read() === null && !isTraced && !query.has('room') && useUi.getState().theme !== 'projector'
-    if (!isNew && !query.has('welcome')) return openFirst()
-    useUi.setState({ welcome: 'stage' })
-    return openWelcome()
+    if (!isNew && !query.has('welcome')) return openDefaultWorkspace()
+    useUi.setState({ onboardingStep: 'stage' })
+    return openWelcomeWorkspace()
   }
   try {
     if (!hasLink && scenario !== null) {
@@ -49,15 +49,15 @@ async function openAddress(): Promise<Workspace> {
     return work
   } catch (error) {
     await complain(error)
-    return openFirst()
+    return openDefaultWorkspace()
   }
 }
 
 /** The words of a figure of the book are the page's own, though they come by a link. */
 async function vouched(work: Workspace, chapter: string | null): Promise<Workspace> {
-  if (chapter === null || !work.hasSentWords) return work
+  if (chapter === null || !work.hasCustomText) return work
   const { isOfBook } = await import('./features/book/is-book-link.ts')
-  return { ...work, hasSentWords: !(await isOfBook(work, chapter)) }
+  return { ...work, hasCustomText: !(await isOfBook(work, chapter)) }
 }
 
 /** Some programs write the # of a link as %23: then it has become a part of the path, or of the query. A saved page holds its own. */
@@ -97,20 +97,20 @@ async function page(): Promise<ReactNode> {
   return <App first={work} />
 }
 
-const fallen = <Fallen onAfresh={() => rememberLeft(undefined)} />
+const fallen = <FatalErrorPage onReset={() => rememberLeft(undefined)} />
 const before = givenBefore()
-useUi.setState({ theme: before?.theme ?? themeOf(location.search) })
+useUi.setState({ theme: before?.theme ?? parseThemeParam(location.search) })
 const root = document.getElementById('root')
 if (root) {
-  await speakAs(location.search)
+  await loadLocaleFromQuery(location.search)
   const react = createRoot(root)
   const render = (shown?: ReactNode) =>
     react.render(
       <StrictMode>
-        <Catching renderInstead={() => fallen}>
-          <Waiting />
+        <BaseErrorBoundary renderFallback={() => fallen}>
+          <LongTaskProgress />
           {shown}
-        </Catching>
+        </BaseErrorBoundary>
       </StrictMode>,
     )
   render()

@@ -33,7 +33,7 @@ import { decodeLecture, isLectureLink } from '../../src/runtime/share-link/lectu
 import { decodeRunLink, encodeLinkFormatA } from '../../src/runtime/share-link/run-link.ts'
 import { encodeBundle, type LinkBundle } from '../../src/runtime/share-link/bundle.ts'
 import { decodeTraceLink } from '../../src/runtime/share-link/trace-link.ts'
-import { openPreset, openShared, type Workspace } from '../../src/ui/state/workspace.ts'
+import { openPreset, openSharedLink, type Workspace } from '../../src/ui/state/workspace.ts'
 import { createPlan } from '../../src/core/engine/plan.ts'
 import { parseScenario } from '../../src/core/engine/parse-scenario.ts'
 import { assertKnownCheckIds } from '../../src/runtime/verdicts.ts'
@@ -180,7 +180,7 @@ const linkDoor: EntryPoint = {
       await breathe()
       return `${linkLogEvents(events).events.length} events`
     }
-    if (!isLectureLink(text)) return look(await openShared(text), breathe)
+    if (!isLectureLink(text)) return look(await openSharedLink(text), breathe)
     await breathe()
     const lecture = decodeLecture(text)
     await breathe()
@@ -188,7 +188,7 @@ const linkDoor: EntryPoint = {
       const { scenario, words } = await playedIn(part)
       const run = Run.create(scenario, await loadProtocolFor(scenario), words)
       await breathe()
-      if (part.run !== undefined) await look(await openShared(part.run), breathe)
+      if (part.run !== undefined) await look(await openSharedLink(part.run), breathe)
       else run.timeline.advanceTo(1000)
     }
     return 'opened'
@@ -327,7 +327,7 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
       for (const said of (JSON.parse(text) as unknown[]).slice(0, 100)) {
         const command = commandIn(said)
         if (command?.type === 'open') {
-          await ('link' in command ? openShared(command.link) : openPreset(command.scenario, command.variant))
+          await ('link' in command ? openSharedLink(command.link) : openPreset(command.scenario, command.variant))
         } else if (command) obey(command, work.player)
         await breathe()
       }

@@ -4,14 +4,14 @@ import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
 import { Header } from './header/Header.tsx'
 import { useRole } from '../features/classroom/state.ts'
 import { showLogs, useLogs } from '../features/log-view/show.ts'
-import { lazily } from '../ui/components/lazy-component.tsx'
+import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '../ui/components/error-boundary/ErrorBoundary.tsx'
 import { openerOf } from './opener.ts'
 import { ExternalContentBadge } from '../features/lecture/ExternalContentBadge.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
 import { Button } from '../ui/components/Button.tsx'
 import { useMediaQuery } from '../ui/hooks/useMediaQuery.ts'
-import { BESIDE, openPanel } from '../ui/state/reveal.ts'
+import { WIDE_SCREEN_QUERY, openInspector } from '../ui/state/inspector-actions.ts'
 import { useUi } from '../ui/state/ui-store.ts'
 import { useTheme } from '../ui/state/theme.ts'
 import { TimelinePlace } from './TimelinePlace.tsx'
@@ -23,44 +23,44 @@ import type { Workspace } from '../ui/state/workspace.ts'
 import { strings } from '../ui/strings.ts'
 
 // What the first paint can do without comes right after it, or when it is asked for.
-const Inspector = lazily(() => import('../features/inspector/Inspector.tsx'), 'Inspector')
-const NoticeBar = lazily(() => import('../ui/notifications/NoticeBar.tsx'), 'NoticeBar')
-const LogsOnly = lazily(() => import('../features/log-view/LogsOnly.tsx'), 'LogsOnly')
-const Compare = lazily(() => import('../features/runs/compare/Compare.tsx'), 'Compare')
-const WithTheFix = lazily(() => import('../features/runs/compare/WithTheFix.tsx'), 'WithTheFix')
-const WhoseTime = lazily(() => import('../features/runs/compare/Compare.tsx'), 'WhoseTime')
-const Rail = lazily(() => import('../ui/stage/tools/Toolbar.tsx'), 'Toolbar')
-const RunControls = lazily(() => import('../features/runs/compare/RunControls.tsx'), 'RunControls')
-const MoreControls = lazily<'MoreControls', { children: ReactNode }>(
+const Inspector = lazyComponent(() => import('../features/inspector/Inspector.tsx'), 'Inspector')
+const NoticeBar = lazyComponent(() => import('../ui/notifications/NoticeBar.tsx'), 'NoticeBar')
+const LogsOnly = lazyComponent(() => import('../features/log-view/LogsOnly.tsx'), 'LogsOnly')
+const Compare = lazyComponent(() => import('../features/runs/compare/Compare.tsx'), 'Compare')
+const WithTheFix = lazyComponent(() => import('../features/runs/compare/WithTheFix.tsx'), 'WithTheFix')
+const WhoseTime = lazyComponent(() => import('../features/runs/compare/Compare.tsx'), 'WhoseTime')
+const Rail = lazyComponent(() => import('../ui/stage/tools/Toolbar.tsx'), 'Toolbar')
+const RunControls = lazyComponent(() => import('../features/runs/compare/RunControls.tsx'), 'RunControls')
+const MoreControls = lazyComponent<'MoreControls', { children: ReactNode }>(
   () => import('../ui/timeline/transport/Transport.tsx'),
   'MoreControls',
 )
-const Transport = lazily(() => import('../ui/timeline/transport/Transport.tsx'), 'Transport')
+const Transport = lazyComponent(() => import('../ui/timeline/transport/Transport.tsx'), 'Transport')
 const welcoming = () => import('../features/onboarding/Welcome.tsx')
-const Accompanying = lazily(welcoming, 'Accompanying')
-const Welcome = lazily(welcoming, 'Welcome')
-const WelcomeHeader = lazily(welcoming, 'WelcomeHeader')
-const WhereToDraw = lazily(welcoming, 'WhereToDraw')
-const Attendants = lazily(() => import('./GlobalEffects.tsx'), 'GlobalEffects')
-const Workshop = lazily<'Workshop', { put: (work: Workspace) => void }>(
+const Accompanying = lazyComponent(welcoming, 'Accompanying')
+const Welcome = lazyComponent(welcoming, 'Welcome')
+const WelcomeHeader = lazyComponent(welcoming, 'WelcomeHeader')
+const WhereToDraw = lazyComponent(welcoming, 'WhereToDraw')
+const Attendants = lazyComponent(() => import('./GlobalEffects.tsx'), 'GlobalEffects')
+const Workshop = lazyComponent<'Workshop', { put: (work: Workspace) => void }>(
   () => import('../features/workshop/Workshop.tsx'),
   'Workshop',
 )
-const Lectern = lazily(() => import('../features/classroom/lecturer/RoomOverlay.tsx'), 'RoomOverlay')
-const InRoom = lazily(() => import('../features/classroom/student/InRoom.tsx'), 'InRoom')
-const Drawers = lazily(() => import('./drawers/Drawers.tsx'), 'Drawers')
+const Lectern = lazyComponent(() => import('../features/classroom/lecturer/RoomOverlay.tsx'), 'RoomOverlay')
+const InRoom = lazyComponent(() => import('../features/classroom/student/InRoom.tsx'), 'InRoom')
+const Drawers = lazyComponent(() => import('./drawers/Drawers.tsx'), 'Drawers')
 
 /** The whole page around one piece of work, which a link or the library may replace by another. */
 export function App({ first }: { first: Workspace }) {
   const [work, setWork] = useState(first)
   const drawer = useUi((ui) => ui.drawer)
-  const hasDetails = useUi((ui) => ui.hasDetails)
-  const hasPanel = useUi((ui) => ui.hasDetails || ui.theme !== 'projector')
-  const welcome = useUi((ui) => ui.welcome)
+  const hasDetails = useUi((ui) => ui.isInspectorOpen)
+  const hasPanel = useUi((ui) => ui.isInspectorOpen || ui.theme !== 'projector')
+  const welcome = useUi((ui) => ui.onboardingStep)
   const role = useRole((now) => now.role)
   const isWelcoming = welcome !== null
   const hasTools = welcome === 'tools' || !isWelcoming
-  const isWide = useMediaQuery(BESIDE)
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   useTheme()
   const opener = useMemo(() => openerOf(work, setWork), [work])
   useEffect(() => tickWhilePlaying(work.player), [work])
@@ -114,7 +114,7 @@ export function App({ first }: { first: Workspace }) {
                     <MoreControls>
                       <RunControls />
                     </MoreControls>
-                    <Button look="outline" className="text-14" onClick={() => openPanel('evidence')}>
+                    <Button variant="outline" className="text-14" onClick={() => openInspector('evidence')}>
                       {strings.why()}
                     </Button>
                   </div>

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { lazily } from '../ui/components/lazy-component.tsx'
+import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { usePlayer, useOpener } from '../ui/state/usePlayer.ts'
 import { CloseContext } from '../ui/components/error-boundary/ErrorBoundary.tsx'
 import { closeTrace, useTrace } from '../features/trace-viewer/store.ts'
@@ -8,8 +8,8 @@ import { strings } from '../features/history-checker/texts.ts'
 import { openFiles } from './open-files.ts'
 import { useStableCallback } from '../ui/hooks/useStableCallback.ts'
 
-const CheckView = lazily(() => import('../features/history-checker/CheckView.tsx'), 'CheckView')
-const TraceView = lazily(() => import('../features/trace-viewer/TraceView.tsx'), 'TraceView')
+const CheckView = lazyComponent(() => import('../features/history-checker/CheckView.tsx'), 'CheckView')
+const TraceView = lazyComponent(() => import('../features/trace-viewer/TraceView.tsx'), 'TraceView')
 
 /** Waits for a file to be dropped anywhere on the page, and shows what is known of a history over the page. */
 export function FileDrop() {

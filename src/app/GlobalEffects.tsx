@@ -2,8 +2,8 @@ import { useEffect } from 'react'
 import { Interrupted } from '../core/engine/cooperative-scheduler.ts'
 import { FileDrop } from './FileDrop.tsx'
 import { listenToKeys } from '../features/shortcuts/keys.ts'
-import { keepFocus } from '../ui/browser/restore-focus.ts'
-import { lazily } from '../ui/components/lazy-component.tsx'
+import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
+import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ToastBar } from '../ui/notifications/ToastBar.tsx'
 import { keepNarration } from '../features/lesson/store.ts'
 import { askedInAddress } from '../features/validation/address.ts'
@@ -21,7 +21,7 @@ import { useOpener, useWorkspace } from '../ui/state/usePlayer.ts'
 import { strings } from '../ui/notifications/strings.ts'
 import { LimitExceededError } from '../core/engine/errors.ts'
 
-const Hall = lazily(() => import('../features/presentation/PresentationLayer.tsx'), 'PresentationLayer')
+const Hall = lazyComponent(() => import('../features/presentation/PresentationLayer.tsx'), 'PresentationLayer')
 
 /** What waits on the page and is not seen at first: its menu, its voice, its keys, its focus, its address and its place for files. */
 export function GlobalEffects() {
@@ -30,8 +30,8 @@ export function GlobalEffects() {
   // It has a bar of its own, since nothing behind a whole page can be pressed.
   const hasOwnToasts = useUi((ui) => ui.drawer === 'lecture' || ui.drawer === 'marks')
   // The welcome speaks for itself, and nothing is to talk over it.
-  const isWelcomed = useUi((ui) => ui.welcome === 'stage')
-  useEffect(keepFocus, [])
+  const isWelcomed = useUi((ui) => ui.onboardingStep === 'stage')
+  useEffect(installFocusRestorer, [])
   useEffect(tellErrors, [])
   useEffect(() => {
     if (askedInAddress() !== null) useUi.getState().openDrawer('literature')
@@ -46,7 +46,7 @@ export function GlobalEffects() {
   useEffect(() => listenToKeys(work.player, (by) => void turn(work, putInto(work, opener), by)), [work, opener])
   useEffect(() => syncUrl(work), [work])
   useEffect(() => {
-    if (work.notice) useUi.getState().notify(work.notice)
+    if (work.notice) useUi.getState().setNotice(work.notice)
   }, [work])
   useAutosave()
   useEffect(() => listenForLinks(opener), [opener])
@@ -80,5 +80,5 @@ function tellErrors(): () => void {
 
 function describeError(error: Error): string {
   if (error instanceof LimitExceededError) return strings.overBudget()
-  return error instanceof Interrupted ? strings.interrupted() : strings.wentWrong()
+  return error instanceof Interrupted ? strings.interrupted() : strings.unexpectedError()
 }

@@ -6,7 +6,7 @@ import { OpenerContext, useWorkspace } from '../ui/state/usePlayer.ts'
 import type { LecturePart } from '../runtime/lecture/lecture.ts'
 import { useTitle } from '../features/lecture/part-info.ts'
 import { goToPart, putInto } from '../features/lecture/playback/navigate.ts'
-import { isPart, useLecturePosition } from '../ui/state/lecture-position.ts'
+import { isLecturePart, useLecturePosition } from '../ui/state/lecture-position.ts'
 import { anomalies, showAnomalies } from '../features/library/anomalies/grid.ts'
 import { tryIt } from '../features/lesson/attempt.ts'
 import { nextAfter } from '../features/lesson/curriculum.ts'
@@ -28,7 +28,7 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
   const opener = use(OpenerContext)
   const fix = useFix()
   const { lecture, part: place } = useLecturePosition()
-  const isInLecture = lecture !== null && isPart(work)
+  const isInLecture = lecture !== null && isLecturePart(work)
   const nextPart = isInLecture && lecture.parts[place + 1]
   const next = opener && !isInLecture ? nextAfter(origin.id) : undefined
   const goal = taskOf(work)?.say
@@ -57,7 +57,7 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
       )}
       <p className="ways-foot">
         <Button
-          look="link"
+          variant="link"
           onClick={() => {
             player.seekToStart()
             player.play()
@@ -65,11 +65,11 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
         >
           {strings.playAgain()}
         </Button>
-        <Button look="link" onClick={onBack}>
+        <Button variant="link" onClick={onBack}>
           {strings.backToTimeline()}
         </Button>
         <Button
-          look="link"
+          variant="link"
           aria-expanded={hasSources}
           aria-controls={hasSources ? id : undefined}
           onClick={() => setSources(!hasSources)}
@@ -78,7 +78,7 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
           {strings.forReal()}
         </Button>
         {opener && origin.id === anomalies.at(-1)?.id && (
-          <Button look="link" onClick={showAnomalies}>
+          <Button variant="link" onClick={showAnomalies}>
             {strings.allAnomalies()}
           </Button>
         )}

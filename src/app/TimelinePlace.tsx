@@ -1,14 +1,14 @@
 import { useState, type ReactNode } from 'react'
 import type { StopAnswer } from '../runtime/player/session.ts'
-import { lazily } from '../ui/components/lazy-component.tsx'
+import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { useUi } from '../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../ui/state/usePlayer.ts'
 import { translate } from '../lib/i18n.ts'
 import { useAside } from '../features/lesson/aside.ts'
 import { offersNext } from '../features/lesson/offers-next.ts'
 
-const Answers = lazily(() => import('../features/lesson/Answers.tsx'), 'Answers')
-const Ways = lazily(() => import('./NextSteps.tsx'), 'NextSteps')
+const Answers = lazyComponent(() => import('../features/lesson/Answers.tsx'), 'Answers')
+const Ways = lazyComponent(() => import('./NextSteps.tsx'), 'NextSteps')
 
 /** The place of the timeline, which is `children`. A question has its answers there, and a story at its end what comes next. */
 export function TimelinePlace({ children }: { children: ReactNode }) {

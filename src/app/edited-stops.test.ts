@@ -10,10 +10,10 @@ import { change } from '../features/inspector/settings/change.ts'
 import { packWork } from '../features/saved-work/pack.ts'
 import { openText, openWork } from '../features/saved-work/unpack.ts'
 import { linkTo } from '../features/share/linkTo.ts'
-import { openPreset, openShared, type Workspace } from '../ui/state/workspace.ts'
+import { openPreset, openSharedLink, type Workspace } from '../ui/state/workspace.ts'
 import { addFix } from '../features/lesson/fix.tsx'
 import { listStops } from '../features/stop-editor/stops.ts'
-import { beginningOf, titleOf } from '../ui/state/run-title.ts'
+import { createRewoundWorkspace, getWorkspaceTitle } from '../ui/state/workspace-helpers.ts'
 
 /** A demo goes wherever a scenario goes, and nothing of it is lost. */
 
@@ -39,13 +39,13 @@ async function demo(): Promise<Workspace> {
   return work
 }
 
-const toldBy = (work: Workspace) => ({ title: titleOf(work), stops: work.player.run().plan.scenario.stops })
+const toldBy = (work: Workspace) => ({ title: getWorkspaceTitle(work), stops: work.player.run().plan.scenario.stops })
 
 test('its link names the scenario that it was made of, and is short enough for a mail', async () => {
   const link = await linkTo(await demo())
   expect(decodeRunLink(link).base).toEqual({ preset: 'E1' })
   expect(link.length).toBeLessThan(MAX_CONVENIENT_LINK_LENGTH / 2)
-  expect(toldBy(await openShared(link))).toEqual({ title, stops })
+  expect(toldBy(await openSharedLink(link))).toEqual({ title, stops })
 })
 
 test('what the browser keeps of it has the title and the stops', async () => {
@@ -108,8 +108,8 @@ const listed = ({ player }: Workspace) => listStops(player.run()).map(({ stop })
 
 /** Wherever a run can be taken to. */
 const carriers: Readonly<Record<string, (work: Workspace) => Promise<Workspace>>> = {
-  'its link': async (work) => openShared(await linkTo(work)),
-  'a lecture': async (work) => openPart({ run: await linkTo(beginningOf(work)) }),
+  'its link': async (work) => openSharedLink(await linkTo(work)),
+  'a lecture': async (work) => openPart({ run: await linkTo(createRewoundWorkspace(work)) }),
   'saved work': (work) => openWork(packWork(work), 'slot'),
   'a scenario file': ({ player, isPreset }) =>
     openText(JSON.stringify(toStandaloneScenario(toPortableRun(player.run()), isPreset)), 'demo.json'),
@@ -141,7 +141,7 @@ test('cut, ask, heal: whoever opens the link is asked', async () => {
   player.intervene({ do: 'heal' })
   player.seek(400_000)
   player.intervene({ do: 'restart', node: 'n3' })
-  const opened = await openShared(await linkTo(beginningOf(work)))
+  const opened = await openSharedLink(await linkTo(createRewoundWorkspace(work)))
   opened.player.seekToEnd()
   expect(opened.player.getState()).toMatchObject({ status: 'asking', at: 330_000 })
   expect(opened.player.world().sides).not.toEqual([])
@@ -155,7 +155,7 @@ test('what was written for a moment after a change may be untrue, and says so un
   player.intervene({ do: 'pause', node: 'n1' })
   const doubts = (of: Workspace) => listed(of).map((stop) => stop.mayBeUntrue === true)
   expect(doubts(work)).toEqual([false, true, true])
-  const opened = await openShared(await linkTo(work))
+  const opened = await openSharedLink(await linkTo(work))
   expect(doubts(opened)).toEqual([false, true, true])
   player.annotate({ stops })
   expect(doubts(work)).toEqual([false, false, false])
@@ -173,5 +173,5 @@ test('of a run that was changed, the scenario’s own stops are gone, and those 
   player.seekToStart()
   player.seekToEnd()
   expect(player.getState()).toMatchObject({ status: 'asking', at: 500_000 })
-  expect(listed(await openShared(await linkTo(work)))).toEqual([own])
+  expect(listed(await openSharedLink(await linkTo(work)))).toEqual([own])
 })

@@ -2,16 +2,16 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { ScenarioError } from '../core/engine/errors.ts'
 import { LinkError } from '../runtime/share-link/error.ts'
 import { translate } from '../lib/i18n.ts'
-import { isStopped } from '../ui/state/long-task.ts'
+import { isAbortError } from '../ui/state/long-task.ts'
 import { useUi } from '../ui/state/ui-store.ts'
-import { openFirst, type Workspace } from '../ui/state/workspace.ts'
+import { openDefaultWorkspace, type Workspace } from '../ui/state/workspace.ts'
 import { openAsked } from '../features/library/open-from-url.ts'
 import { openLinked } from '../features/lecture/open-link.ts'
 import { askedOf, type Asked } from '../features/share/embed/url-options.ts'
 import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
 import { TimelinePlace } from './TimelinePlace.tsx'
-import { titleOf } from '../ui/state/run-title.ts'
-import { keepFocus } from '../ui/browser/restore-focus.ts'
+import { getWorkspaceTitle } from '../ui/state/workspace-helpers.ts'
+import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
 import { listenToKeys } from '../features/shortcuts/keys.ts'
 import { NoticeBar } from '../ui/notifications/NoticeBar.tsx'
 import { ToastBar } from '../ui/notifications/ToastBar.tsx'
@@ -47,11 +47,11 @@ async function opened({ scenario, variant }: Asked, link: string): Promise<Works
       return await openLinked(link)
     } catch (error) {
       const isWrong = error instanceof LinkError || error instanceof ScenarioError
-      if (isWrong) useUi.getState().notify({ text: translate(error.message), actions: [] })
-      else if (!isStopped(error)) throw error
+      if (isWrong) useUi.getState().setNotice({ text: translate(error.message), actions: [] })
+      else if (!isAbortError(error)) throw error
     }
   }
-  return scenario === undefined ? openFirst() : openAsked(scenario, variant)
+  return scenario === undefined ? openDefaultWorkspace() : openAsked(scenario, variant)
 }
 
 /** One piece of work within somebody else's page: what is seen of it, and nothing that leads away. It leaves the address alone. */
@@ -59,7 +59,7 @@ function Embedded({ first, asked }: { first: Workspace; asked: Asked }) {
   const [work, setWork] = useState(first)
   const { player } = work
   useTheme()
-  useEffect(keepFocus, [])
+  useEffect(installFocusRestorer, [])
   useEffect(() => tickWhilePlaying(player), [player])
   useEffect(() => listenToKeys(player, (by) => player.stepStop(by)), [player])
   useEffect(() => {
@@ -74,14 +74,14 @@ function Embedded({ first, asked }: { first: Workspace; asked: Asked }) {
     if (asked.autoplay) first.player.play()
   }, [first, asked])
   useEffect(() => {
-    document.title = saysPage.title({ scenario: translate(titleOf(work)) })
+    document.title = saysPage.title({ scenario: translate(getWorkspaceTitle(work)) })
   }, [work])
 
   return (
     <WorkspaceContext value={work}>
       <div className="page page-embedded">
         <main className="contents">
-          <h1 className="sr-only">{translate(titleOf(work))}</h1>
+          <h1 className="sr-only">{translate(getWorkspaceTitle(work))}</h1>
           <div className="page-stage">
             <Stage player={player} />
             <ExternalContentBadge />

@@ -1,6 +1,6 @@
 import { inputLimits } from '../core/engine/input-limits.ts'
 import { useUi } from '../ui/state/ui-store.ts'
-import type { Opener } from '../ui/state/workspace.ts'
+import type { WorkspaceOpener } from '../ui/state/workspace.ts'
 import { close, openHistories } from '../features/history-checker/store.ts'
 import { strings } from '../features/history-checker/texts.ts'
 import { fromLab } from '../features/book/addresses.ts'
@@ -13,8 +13,8 @@ import { isLecture, isOurs } from '../features/saved-work/file.ts'
  * Opens what people give the page: saved work, scenarios, chapters in Markdown and logs with vector clocks as what they are, anything else as histories to
  * check. Several files are several histories, or the logs of one run.
  */
-export async function openFiles(files: readonly File[], opener: Opener): Promise<void> {
-  const { openDrawer, notify } = useUi.getState()
+export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
+  const { openDrawer, setNotice: notify } = useUi.getState()
   // What is said of it stands on the page, which the library covers.
   openDrawer(null)
   const works = await Promise.all(files.map(workIn))
@@ -61,13 +61,13 @@ async function workIn(file: File): Promise<string | undefined> {
 
 async function openChapter(file: File): Promise<void> {
   const problem = await openChapterFile(file, fromLab().lab)
-  if (problem !== undefined) useUi.getState().notify({ text: problem, actions: [] })
+  if (problem !== undefined) useUi.getState().setNotice({ text: problem, actions: [] })
 }
 
-async function openWorkFile(content: string, name: string, opener: Opener): Promise<void> {
+async function openWorkFile(content: string, name: string, opener: WorkspaceOpener): Promise<void> {
   useUi.setState({ drawer: null, menu: null, notice: null })
   if (isLecture(content)) return openLectureFile(content, name)
-  await opener.work(async () => {
+  await opener.workspace(async () => {
     const { openText } = await import('../features/saved-work/unpack.ts')
     return openText(content, name)
   })

@@ -1,19 +1,19 @@
 import { useUi } from '../ui/state/ui-store.ts'
 import { isTraceLink } from '../features/trace-viewer/store.ts'
-import { openPreset, type Opener, type Workspace } from '../ui/state/workspace.ts'
+import { openPreset, type WorkspaceOpener, type Workspace } from '../ui/state/workspace.ts'
 import { compareWithShared, complain } from '../features/share/open.ts'
 import { openLinked } from '../features/lecture/open-link.ts'
 
 /** `present` is what is open now, and `put` replaces it: at once, or after asking where something would be missed. */
-export function openerOf(present: Workspace, put: (work: Workspace) => void): Opener {
+export function openerOf(present: Workspace, put: (work: Workspace) => void): WorkspaceOpener {
   const open = async (load: () => Promise<Workspace>, how?: 'by Back') => {
-    useUi.getState().waiting?.stop()
+    useUi.getState().longTask?.cancel()
     try {
       const work = await load()
       const replace = async () => {
         if (!how) await (await import('./url-sync.ts')).leaveInHistory(present, work)
         put(work)
-        useUi.setState({ selection: null, menu: null, notice: null, welcome: null })
+        useUi.setState({ selection: null, menu: null, notice: null, onboardingStep: null })
         void compareWithShared(work)
       }
       const { replaceOrAsk } = await import('../features/share/notices.ts')
@@ -22,14 +22,14 @@ export function openerOf(present: Workspace, put: (work: Workspace) => void): Op
       await complain(error)
     }
   }
-  const opener: Opener = {
+  const opener: WorkspaceOpener = {
     link: async (text, how) => {
       if (!isTraceLink(text)) return open(() => openLinked(text), how)
       const { takeTraceLink } = await import('../features/trace-viewer/take.ts')
       await takeTraceLink(text)
     },
     preset: (id, variant) => open(() => openPreset(id, variant)),
-    work: open,
+    workspace: open,
     files: async (files) => (await import('./open-files.ts')).openFiles(files, opener),
   }
   return opener

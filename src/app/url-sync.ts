@@ -2,8 +2,8 @@ import { LinkError } from '../runtime/share-link/error.ts'
 import { lectureAddress } from '../features/lecture/address.ts'
 import { useLecturePosition } from '../ui/state/lecture-position.ts'
 import { useSaved } from '../features/saved-work/state.ts'
-import { isInEditor } from '../ui/browser/is-in-editor.ts'
-import type { Opener, Workspace } from '../ui/state/workspace.ts'
+import { isEventInEditor } from '../ui/browser/is-event-in-editor.ts'
+import type { WorkspaceOpener, Workspace } from '../ui/state/workspace.ts'
 import { useTrace } from '../features/trace-viewer/store.ts'
 import { linkAtOnce, linkTo } from '../features/share/linkTo.ts'
 import { ownMark } from '../features/share/open.ts'
@@ -49,7 +49,7 @@ export function syncUrl(work: Workspace): () => void {
     if (link === undefined || isStopped || history.state !== place) return
     written = link
     // After a reload one's own program is not to be called a stranger's.
-    const isOwnProgram = work.origin.program && !work.hasSentWords && !useLecturePosition.getState().lecture
+    const isOwnProgram = work.origin.program && !work.hasCustomText && !useLecturePosition.getState().lecture
     if (isOwnProgram) place = ownMark(place ?? markOf(history.length))
     replaceHash(link)
   }
@@ -82,7 +82,7 @@ export async function leaveInHistory(present: Workspace, next: Workspace): Promi
   const link = await nameOf(present)
   // Else Back leads to what was there before.
   if (link !== undefined) {
-    if (!present.hasSentWords || useSaved.getState().present) place = ownMark(place ?? markOf(history.length))
+    if (!present.hasCustomText || useSaved.getState().present) place = ownMark(place ?? markOf(history.length))
     replaceHash(link)
   }
   written = (await nameOf(next, linkAtOnce)) ?? ''
@@ -93,7 +93,7 @@ export async function leaveInHistory(present: Workspace, next: Workspace): Promi
 const linkPattern = /(?:#|%23)[A-Z][\w-]{8,}/
 
 /** A link that is typed or pasted into the address, or pasted anywhere into the page, is opened. */
-export function listenForLinks(opener: Opener): () => void {
+export function listenForLinks(opener: WorkspaceOpener): () => void {
   const controller = new AbortController()
   const { signal } = controller
   const isOurs = () => typeof history.state === 'string'
@@ -120,7 +120,7 @@ export function listenForLinks(opener: Opener): () => void {
     (event) => {
       const text = event.clipboardData?.getData('text') ?? ''
       const isIntoField = event.target instanceof Element && event.target.closest('input, textarea') !== null
-      if (isIntoField || isInEditor(event) || !linkPattern.test(text)) return
+      if (isIntoField || isEventInEditor(event) || !linkPattern.test(text)) return
       void opener.link(text)
     },
     { signal },

@@ -1,26 +1,29 @@
 import { useRef, useState } from 'react'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Icon, Mark } from '../../ui/components/Icon.tsx'
-import { lazily } from '../../ui/components/lazy-component.tsx'
+import { Icon, Logo } from '../../ui/components/Icon.tsx'
+import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { ExternalContentBadge } from '../../features/lecture/ExternalContentBadge.tsx'
 import { strings } from '../../ui/header-strings.ts'
 
-const MoreMenu = lazily(() => import('./MoreMenu.tsx'), 'MoreMenu')
+const MoreMenu = lazyComponent(() => import('./MoreMenu.tsx'), 'MoreMenu')
 const ahead = {
   library: () => import('../drawers/LibraryDrawer.tsx'),
   share: () => import('../../features/share/Share.tsx'),
 }
-const PlaceHere = lazily(() => import('../../features/lecture/playback/LecturePosition.tsx'), 'PlaceHere')
-const StoryOrYours = lazily(() => import('../../features/lesson/counterfactual/StoryOrYours.tsx'), 'StoryOrYours')
+const PlaceHere = lazyComponent(() => import('../../features/lecture/playback/LecturePosition.tsx'), 'PlaceHere')
+const StoryOrYours = lazyComponent(
+  () => import('../../features/lesson/counterfactual/StoryOrYours.tsx'),
+  'StoryOrYours',
+)
 
 export function Header({ title, chapter }: { title: string; chapter: string }) {
   const isInLecture = useLecturePosition(({ lecture }) => lecture !== null)
   return (
     <header className="page-header flex items-center gap-3 border-b border-line px-4 laptop:px-6">
-      <Mark />
+      <Logo />
       <p className="hidden truncate text-18 font-bold laptop:block">{strings.faultline()}</p>
       <span className="mx-1 hidden h-5 border-s border-line laptop:block" />
       <h1 className="text-18 font-bold laptop:truncate max-laptop:line-clamp-2 max-laptop:leading-tight">
@@ -65,7 +68,7 @@ function Present() {
   const isPresenting = useUi((ui) => ui.theme === 'projector')
   return (
     <Button
-      look="outline"
+      variant="outline"
       className="ms-2 min-w-24 text-14 max-laptop:hidden"
       aria-pressed={isPresenting}
       onClick={({ currentTarget }) => {

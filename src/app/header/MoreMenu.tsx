@@ -1,8 +1,8 @@
 import type { RefObject } from 'react'
 import { Menu, MenuItem, Popover } from 'react-aria-components'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
-import { openPanel } from '../../ui/state/reveal.ts'
-import { useUi, type Drawer } from '../../ui/state/ui-store.ts'
+import { openInspector } from '../../ui/state/inspector-actions.ts'
+import { useUi, type DrawerId } from '../../ui/state/ui-store.ts'
 import { useOpener, usePlayer } from '../../ui/state/usePlayer.ts'
 import { broker, useRole } from '../../features/classroom/state.ts'
 import { toggleLogs, useLogs } from '../../features/log-view/show.ts'
@@ -14,12 +14,12 @@ interface MoreMenuProps {
   readonly onClose: () => void
 }
 
-const drawers: readonly { readonly id: Drawer; readonly title: () => string; readonly isNarrow?: true }[] = [
+const drawers: readonly { readonly id: DrawerId; readonly title: () => string; readonly isNarrow?: true }[] = [
   { id: 'library', title: strings.library, isNarrow: true },
   { id: 'share', title: strings.share, isNarrow: true },
   { id: 'build', title: strings.build },
   { id: 'many', title: strings.manyRuns },
-  { id: 'literature', title: strings.isItTrue },
+  { id: 'literature', title: strings.validation },
   { id: 'saved', title: strings.saved },
   { id: 'help', title: strings.help },
 ]
@@ -49,12 +49,12 @@ export function MoreMenu({ button, onClose }: MoreMenuProps) {
           ))}
         <Item title={strings.workshop()} onAction={() => enterWorkshop(opener)} />
         <Item title={hasLogs ? strings.stage() : strings.logs()} onAction={() => toggleLogs(player)} />
-        {broker && role !== 'phone' && <Item title={strings.room()} onAction={() => openDrawer('room')} />}
+        {broker && role !== 'phone' && <Item title={strings.liveVoting()} onAction={() => openDrawer('room')} />}
         {broker && role === null && (
           <Item title={strings.join()} onAction={() => useRole.setState({ role: 'phone' })} />
         )}
         {theme === 'projector' && <Item title={strings.stops()} onAction={() => openDrawer('stops')} />}
-        {!isWide && <Item title={strings.details()} onAction={() => openPanel('evidence')} />}
+        {!isWide && <Item title={strings.details()} onAction={() => openInspector('evidence')} />}
         {!isWide && <Item title={strings.present()} onAction={() => setTheme('projector')} />}
       </Menu>
     </Popover>

@@ -3,8 +3,8 @@ import { hasFixedDelays } from '../../runtime/batch/jitter.ts'
 import { getOutcomeColumns, findWorstOutcome } from '../../runtime/batch/outcome.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Octagon } from '../../ui/components/Icon.tsx'
-import { Panel } from '../../ui/components/Panel.tsx'
+import { ViolationIcon } from '../../ui/components/Icon.tsx'
+import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
@@ -28,7 +28,7 @@ export function BatchPanel() {
   const work = useWorkspace()
   const many = useMany((state) => (state.many?.work === work ? state.many : null))
   return (
-    <Panel title={strings.title()} onClose={() => close(null)}>
+    <DrawerPanel title={strings.title()} onClose={() => close(null)}>
       <div className="many">
         <Setup isPlaying={many?.status === 'playing'}>
           {!many && <p className="mb-3 text-14 text-muted">{strings.about()}</p>}
@@ -36,7 +36,7 @@ export function BatchPanel() {
         {many && <Progress many={many} />}
         {many && (many.sweep || many.series.some(({ outcomes }) => outcomes.length > 0)) && <Results many={many} />}
       </div>
-    </Panel>
+    </DrawerPanel>
   )
 }
 
@@ -128,7 +128,7 @@ function Alike({ many: { work, status, series, sweep } }: { many: Many }) {
       <p className="text-14">
         {sweep ? strings.alikeAtEach() : strings.alike(counted(series[0]?.outcomes.length ?? 0))}
       </p>
-      <Button look="link" className="-ms-1 text-14" onClick={again}>
+      <Button variant="link" className="-ms-1 text-14" onClick={again}>
         {strings.varyAndRunAgain()}
       </Button>
     </div>
@@ -153,8 +153,8 @@ function Worst({ many: { work, series } }: { many: Many }) {
     return null
   const { outcome, violations: broke } = found
   return (
-    <Button look="outline" className="mb-6 max-w-full text-14" onClick={() => openRun(work, asItIs, outcome.seed)}>
-      <Octagon size={20} />
+    <Button variant="outline" className="mb-6 max-w-full text-14" onClick={() => openRun(work, asItIs, outcome.seed)}>
+      <ViolationIcon size={20} />
       {strings.seeTheWorst({ seed: outcome.seed, count: broke })}
     </Button>
   )

@@ -10,7 +10,7 @@ import {
   formatCurrentParameterValue,
   formatParameterValue,
 } from '../../view-model/narration/parameter-labels.ts'
-import { NumberInput } from '../../ui/components/knobs/Knobs.tsx'
+import { NumberInput } from '../../ui/components/knobs/ProtocolKnobs.tsx'
 import type { DialChoice } from './store.ts'
 import { dialsOnPage, STEPS_MOST, type ChosenTurn } from './sweep.ts'
 import { strings } from './texts.ts'

@@ -2,7 +2,7 @@ import { useMemo, type ReactNode } from 'react'
 import { hasFixedDelays } from '../../runtime/batch/jitter.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Tick } from '../../ui/components/Select.tsx'
+import { Checkbox } from '../../ui/components/Select.tsx'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { canHaveFix, dialsChosen, linesOfOneRun, planToTurn, startFrom } from './choose.ts'
@@ -61,11 +61,11 @@ export function Setup({ isPlaying, children }: { isPlaying: boolean; children: R
           />
         )}
         {isPlaying ? (
-          <Button key="cancel" look="outline" onClick={cancel}>
+          <Button key="cancel" variant="outline" onClick={cancel}>
             {strings.cancel()}
           </Button>
         ) : (
-          <Button key="start" type="submit" look="filled">
+          <Button key="start" type="submit" variant="filled">
             {strings.runIt(counted(turns.length > 0 ? points * seedsEach : seeds))}
           </Button>
         )}
@@ -73,14 +73,14 @@ export function Setup({ isPlaying, children }: { isPlaying: boolean; children: R
       <fieldset disabled={isPlaying} className="mt-2">
         <legend className="sr-only">{strings.ofWhat()}</legend>
         {hasFix && (
-          <Tick isOn={withFix} onTick={(isOn) => choose({ withFix: isOn })}>
+          <Checkbox checked={withFix} onChange={(isOn) => choose({ withFix: isOn })}>
             {strings.withFix()} <span className="text-muted">{translate(fixTitle ?? '')}</span>
-          </Tick>
+          </Checkbox>
         )}
         {hasFixedDelays(present.scenario) && (
-          <Tick isOn={variesDelays} onTick={(isOn) => choose({ variesDelays: isOn })}>
+          <Checkbox checked={variesDelays} onChange={(isOn) => choose({ variesDelays: isOn })}>
             {strings.variesDelays()} <span className="text-muted">{strings.variesHow()}</span>
-          </Tick>
+          </Checkbox>
         )}
       </fieldset>
       {bound > 0 && <p className="mt-1 text-13 text-muted">{strings.linesOfOneRun({ count: bound })}</p>}

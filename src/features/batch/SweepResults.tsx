@@ -4,7 +4,7 @@ import { getWorstPercentile } from '../../runtime/batch/metrics.ts'
 import { findRunAtPercentile, type SampleEntry, type BatchMetric } from '../../runtime/batch/sample.ts'
 import { describeCensored } from '../../view-model/narration/parameter-labels.ts'
 import { getMetricLabel } from '../../view-model/narration/format-metrics.ts'
-import { Radios } from '../../ui/components/Select.tsx'
+import { RadioGroup } from '../../ui/components/Select.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { Checks } from './Checks.tsx'
@@ -106,14 +106,14 @@ function Curves({ work, sweep, points, reading, names, spot }: CurvesProps) {
         />
       </div>
       {drawn !== 'share' && (
-        <Radios
+        <RadioGroup
           label={strings.drawn()}
           options={[
             { id: 'median', title: strings.drawnMedian() },
             { id: 'mean', title: strings.drawnMean() },
           ]}
-          chosen={drawn}
-          onChoose={setTaken}
+          value={drawn}
+          onChange={setTaken}
         />
       )}
       <p className="text-13 text-muted">{legend.join(' ')}</p>

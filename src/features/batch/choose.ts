@@ -5,7 +5,7 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import type { SweepAxis } from '../../runtime/batch/sweep-grid.ts'
 import { hasFixedDelays, withJitter } from '../../runtime/batch/jitter.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { mendedOf } from '../../ui/state/variant.ts'
+import { getFixedRun } from '../../ui/state/variant-runs.ts'
 import { choose, start, useMany, type Choice, type Series } from './store.ts'
 import { dialsOnPage, sweepOf, turnsOf } from './sweep.ts'
 import { strings } from './texts.ts'
@@ -14,7 +14,7 @@ import { strings } from './texts.ts'
 export const presentScenario = ({ player }: Workspace): Scenario => player.run().plan.scenario
 
 /** The scenario's fix, met by the same faults; undefined where there is none, or where the fix is what is shown. */
-export const presentFix = (work: Workspace): Scenario | undefined => mendedOf(work.player.run(), work)?.plan.scenario
+export const presentFix = (work: Workspace): Scenario | undefined => getFixedRun(work.player.run(), work)?.plan.scenario
 
 /** Plays the present scenario under as many seeds as are chosen, beginning with that of the first run. */
 export function startFrom(work: Workspace): void {
@@ -32,7 +32,7 @@ export function startFrom(work: Workspace): void {
 
 /** Not beside the curves of a second dial; nor with a dial that would undo the fix, as it sets what the fix sets. */
 export function canHaveFix(work: Workspace, [first, second]: readonly SweepAxis[]): boolean {
-  const fix = second ? undefined : mendedOf(work.player.run(), work)?.plan
+  const fix = second ? undefined : getFixedRun(work.player.run(), work)?.plan
   if (!fix || !first) return fix !== undefined
   const [here, there] = [work.player.run().plan, fix].map((plan) => {
     const dial = dialsOnPage(plan).find(({ id }) => id === first.parameter.id)

@@ -1,10 +1,10 @@
 import { useUi } from '../../ui/state/ui-store.ts'
-import { showEvidence } from '../../ui/state/reveal.ts'
+import { showEvidence } from '../../ui/state/inspector-actions.ts'
 import { getRunStatus } from '../../view-model/narration/run-status.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import type { Series } from './store.ts'
 import { strings } from './texts.ts'
-import { patiently } from '../../ui/state/time-slicing.ts'
+import { runInterruptibly } from '../../ui/state/time-slicing.ts'
 
 /**
  * Opens the very run that was played under a seed, beside those that are open; where a promise broke in it, at the event that
@@ -13,7 +13,7 @@ import { patiently } from '../../ui/state/time-slicing.ts'
 export function openRun(work: Workspace, series: Series, seed: number, brokenCheck?: string): void {
   const others = work.player.getState().runs.length
   const { id: run, isNew } = show(work, series, seed)
-  if (brokenCheck !== undefined) patiently(() => showViolation(work, brokenCheck))
+  if (brokenCheck !== undefined) runInterruptibly(() => showViolation(work, brokenCheck))
   const told = isNew ? (others === 1 ? strings.opened : strings.openedToo) : strings.shown
   useUi.getState().showToast({ text: told({ run, seed }), undo: isNew })
   if (isStageCovered()) useUi.getState().openDrawer(null)

@@ -1,7 +1,7 @@
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { chapterCovers } from '../../view-model/essay/chapter-covers.ts'
 import { hasOnlyKnownText } from '../../runtime/share-link/share-run.ts'
-import { packedIn } from '../../ui/browser/inlined-asset.ts'
+import { readInlinedAsset } from '../../ui/browser/inlined-asset.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { fromLab } from './addresses.ts'
 import type { FigureData, ReadChapter } from './chapter.ts'
@@ -19,7 +19,7 @@ export async function isOfBook({ origin, player }: Workspace, chapter: string): 
 }
 
 async function figuresOf(chapter: number): Promise<FigureData['figures'] | undefined> {
-  const packed = await packedIn<readonly ReadChapter[]>('book')
+  const packed = await readInlinedAsset<readonly ReadChapter[]>('book')
   if (packed) return packed.find(({ number }) => number === chapter)?.essay.figures
   const cover = chapterCovers.find(({ number }) => number === chapter)
   const page = cover && (await (await fetch(fromLab().chapter(cover))).text())

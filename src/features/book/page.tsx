@@ -3,9 +3,9 @@ import { chapterCovers } from '../../view-model/essay/chapter-covers.ts'
 import { EssayError } from '../../view-model/essay/essay-error.ts'
 import type { Essay } from '../../view-model/essay/essay.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { others } from '../../ui/state/time-slicing.ts'
-import { packedIn } from '../../ui/browser/inlined-asset.ts'
-import { expectPart } from '../../ui/browser/prerender-handoff.ts'
+import { yieldToBrowser } from '../../ui/state/time-slicing.ts'
+import { readInlinedAsset } from '../../ui/browser/inlined-asset.ts'
+import { markPagePartLoading } from '../../ui/browser/prerender-handoff.ts'
 import { useTheme } from '../../ui/state/theme.ts'
 import { fromLab, labFrom } from './addresses.ts'
 import { hydrateFigures } from './interactive/hydrate.ts'
@@ -16,15 +16,17 @@ import { Book, ChooseChapter, Contents, OtherChapters } from './components/Book.
 import { takeChapters } from './custom/files.ts'
 import { OWN, ownChapter } from './custom/storage.ts'
 import { strings } from './strings.ts'
-import { awaited, isStopped } from '../../ui/state/long-task.ts'
+import { runLongTask, isAbortError } from '../../ui/state/long-task.ts'
 
 /** In the lab's place, what has no page of its own: somebody's own chapter, and the whole book where the page is one file. */
 export async function essayPage(asked: string): Promise<ReactNode> {
   takeChapters(fromLab().lab)
   // The lab's opening picture holds keys back until the page is ready.
-  expectPart()()
+  markPagePartLoading()()
   if (asked === OWN) return ownPage()
-  const chapter = (await packedIn<readonly ReadChapter[]>('book'))?.find(({ number }) => String(number) === asked)
+  const chapter = (await readInlinedAsset<readonly ReadChapter[]>('book'))?.find(
+    ({ number }) => String(number) === asked,
+  )
   if (chapter) return shown(chapter.essay, chapter.number)
   return pageWith(strings.bookTitle(), <Contents lead={asked === '' ? undefined : strings.noChapter({ asked })} />)
 }
@@ -37,12 +39,12 @@ async function ownPage(): Promise<ReactNode> {
   const { openEssay } = await import('../../view-model/essay/open-essay.ts')
   const { markdown } = own
   try {
-    const essay = await awaited(strings.checkingFigures(), (signal) =>
-      openEssay(markdown, () => others().then(() => signal.throwIfAborted())),
+    const essay = await runLongTask(strings.checkingFigures(), (signal) =>
+      openEssay(markdown, () => yieldToBrowser().then(() => signal.throwIfAborted())),
     )
     return await shown(essay, undefined)
   } catch (error) {
-    if (isStopped(error)) return refused(strings.cancelled())
+    if (isAbortError(error)) return refused(strings.cancelled())
     if (error instanceof EssayError) return refused(error.message)
     throw error
   }

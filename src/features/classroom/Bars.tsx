@@ -1,7 +1,7 @@
 import type { Stop } from '../../core/engine/scenario.ts'
 import type { RecordedVotes } from '../../runtime/lecture/lecture.ts'
 import { translate } from '../../lib/i18n.ts'
-import { dayText } from '../../ui/locale/calendar-day.ts'
+import { formatEpochDay } from '../../ui/locale/calendar-day.ts'
 import { strings } from './strings.ts'
 import './room.css'
 
@@ -54,7 +54,7 @@ export function Bars({ options, counts, before, own }: BarsProps) {
             <span className="sr-only">
               {strings.votes({ count: counts[place] ?? 0 })}
               {before &&
-                `; ${strings.before({ share: Math.round(100 * (earlier[place] ?? 0)), day: dayText(before.day) })}`}
+                `; ${strings.before({ share: Math.round(100 * (earlier[place] ?? 0)), day: formatEpochDay(before.day) })}`}
             </span>
           </span>
         </li>

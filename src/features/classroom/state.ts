@@ -1,11 +1,11 @@
 import { create } from 'zustand'
 import { queryParam } from '../../ui/browser/query-param.ts'
 import { webStorageItem } from '../../ui/browser/web-storage.ts'
-import { metaOf } from '../../ui/browser/meta-tag.ts'
+import { readMetaTag } from '../../ui/browser/meta-tag.ts'
 
 /** All that the first paint knows of a room; the rest is loaded where there is one. */
 
-const named = metaOf('faultline-broker')
+const named = readMetaTag('faultline-broker')
 
 /** Null on a static host: then nothing is ever sent. The embedded one is named by its path. */
 export const broker =

@@ -10,7 +10,7 @@ import {
 import { Button } from '../../ui/components/Button.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { workOf } from '../../ui/state/custom-workspace.ts'
+import { createCustomWorkspace } from '../../ui/state/custom-workspace.ts'
 import { addFix } from '../lesson/fix.tsx'
 import { SearchButton } from './SearchButton.tsx'
 import { useSearch } from './useSearch.ts'
@@ -67,11 +67,11 @@ function Story({ found, quest }: { found: Counterexample; quest: SearchRequest }
     box.current?.scrollIntoView({ block: 'nearest' })
   }, [])
   const open = (story: Scenario, isCompared: boolean) =>
-    void opener.work(async () => {
-      const work = await workOf(story, protocol)
+    void opener.workspace(async () => {
+      const work = await createCustomWorkspace(story, protocol)
       if (isCompared) addFix(work)
       work.player.play()
-      useUi.setState({ tab: 'evidence', hasDetails: false })
+      useUi.setState({ tab: 'evidence', isInspectorOpen: false })
       return work
     })
   return (
@@ -92,11 +92,11 @@ function Story({ found, quest }: { found: Counterexample; quest: SearchRequest }
       </ol>
       <p className="font-semibold text-lost">{why}</p>
       <div className="my-2 flex flex-wrap gap-2">
-        <Button look="filled" onClick={() => open(scenario, false)}>
+        <Button variant="filled" onClick={() => open(scenario, false)}>
           {strings.watch()}
         </Button>
         {quest.underTest && (
-          <Button look="outline" onClick={() => open(scenario, true)}>
+          <Button variant="outline" onClick={() => open(scenario, true)}>
             {strings[quest.underTest.current.rule === undefined ? 'besideKnob' : 'besideRule']()}
           </Button>
         )}

@@ -21,7 +21,7 @@ export function SearchButton({ search: { state, start, stop }, label, name, chil
   return (
     <>
       <Button
-        look="outline"
+        variant="outline"
         className="text-14"
         aria-label={text === label ? name : undefined}
         onClick={isGoing ? stop : start}

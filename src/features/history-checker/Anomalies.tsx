@@ -56,7 +56,7 @@ function Kind({ alike, ...choosing }: Chosen & { alike: readonly Anomaly[] }) {
         <OneAnomaly key={i} anomaly={anomaly} {...choosing} />
       ))}
       {hidden > 0 && (
-        <Button look="outline" className="-mt-4 mb-8 text-14" onClick={() => setCount(count + more)}>
+        <Button variant="outline" className="-mt-4 mb-8 text-14" onClick={() => setCount(count + more)}>
           {strings.moreLikeIt({ count: hidden })}
         </Button>
       )}

@@ -44,7 +44,7 @@ export function Calls(props: CallsProps) {
       <div className="flex flex-wrap items-center gap-x-2 gap-y-1 px-4 py-1.5 laptop:px-6">
         {refuted && (
           <Button
-            look="outline"
+            variant="outline"
             className="text-14 aria-pressed:bg-ink aria-pressed:text-bg"
             aria-pressed={isPart}
             onClick={() => setPart(!isPart)}

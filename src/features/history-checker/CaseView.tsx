@@ -1,8 +1,8 @@
 import { useMemo, useState, useEffect } from 'react'
-import { Choice, TextField } from '../../ui/components/form-fields.tsx'
+import { SelectRow, TextField } from '../../ui/components/form-fields.tsx'
 import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Icon, Octagon } from '../../ui/components/Icon.tsx'
+import { Icon, ViolationIcon } from '../../ui/components/Icon.tsx'
 import { Anomalies } from './Anomalies.tsx'
 import { Calls } from './Calls.tsx'
 import type { As, Entry, Excerpt } from './examine.ts'
@@ -104,12 +104,20 @@ function Verdict({ shown, entry, title, of }: VerdictProps) {
         ))}
         {entry.leftOut && <p className="mt-0.5 truncate text-14 text-muted">{strings.leftOut(entry.leftOut)}</p>}
         {holdsIf && (
-          <Button look="outline" className="mt-2 text-14" onClick={() => void show(index, { ...as, initial: holdsIf })}>
+          <Button
+            variant="outline"
+            className="mt-2 text-14"
+            onClick={() => void show(index, { ...as, initial: holdsIf })}
+          >
             {strings.judgeWithAtFirst({ value: initialText(holdsIf) })}
           </Button>
         )}
         {holdsAs && (
-          <Button look="outline" className="mt-2 text-14" onClick={() => void show(index, { ...as, model: holdsAs })}>
+          <Button
+            variant="outline"
+            className="mt-2 text-14"
+            onClick={() => void show(index, { ...as, model: holdsAs })}
+          >
             {strings.judgeAs({ model: holdsAs })}
           </Button>
         )}
@@ -119,7 +127,7 @@ function Verdict({ shown, entry, title, of }: VerdictProps) {
 }
 
 function Sign({ holds }: { holds: boolean | null }) {
-  if (holds === false) return <Octagon size={36} />
+  if (holds === false) return <ViolationIcon size={36} />
   return (
     <span className={holds ? 'text-committed' : 'text-muted'}>
       <Icon name={holds ? 'check' : 'more'} size={36} />
@@ -193,18 +201,18 @@ function JudgedAs({ index, entry, as }: JudgedAsProps) {
   const model = as.model ?? entry.model
   return (
     <div className="mb-6">
-      <Choice
+      <SelectRow
         label={strings.judgedAs()}
         value={model}
         choices={modelNames.map((name) => ({ value: name, label: name }))}
-        onValue={(name) => judge(name, as.initial)}
+        onChange={(name) => judge(name, as.initial)}
       />
       <TextField
         label={strings.atFirst()}
         value={initialText(as.initial ?? entry.initial)}
-        offered={[strings.anything()]}
+        suggestions={[strings.anything()]}
         // Left blank, it is as the file says.
-        onValue={(text) => {
+        onChange={(text) => {
           const isOfFile = text === '' || text === initialText(entry.initial)
           judge(model, isOfFile ? undefined : initialFrom(text))
         }}

@@ -1,11 +1,11 @@
 import type { History } from '../../core/checkers/history.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Waiting } from '../../ui/components/LongTaskProgress.tsx'
+import { LongTaskProgress } from '../../ui/components/LongTaskProgress.tsx'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { NoticeBar } from '../../ui/notifications/NoticeBar.tsx'
 import { CaseView } from './CaseView.tsx'
-import { ChooseFile } from '../../ui/components/ChooseFile.tsx'
+import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
 import { Histories } from './Histories.tsx'
 import { close, nameOf, useCheck } from './store.ts'
 import { strings } from './texts.ts'
@@ -20,12 +20,12 @@ export function CheckView() {
     <FullPageDialog
       label={strings.checkOf({ file: nameOf(files) })}
       title={nameOf(files)}
-      size={shown ? sizeText(shown.history) : ''}
+      subtitle={shown ? sizeText(shown.history) : ''}
       onClose={close}
       actions={
         <>
-          <ChooseFile className="text-14 max-tablet:hidden">{strings.anotherFile()}</ChooseFile>
-          <Button look="filled" className="text-14" aria-keyshortcuts="Escape" onClick={close}>
+          <FilePickerButton className="text-14 max-tablet:hidden">{strings.anotherFile()}</FilePickerButton>
+          <Button variant="filled" className="text-14" aria-keyshortcuts="Escape" onClick={close}>
             {strings.backToTheRun()}
           </Button>
         </>
@@ -51,7 +51,7 @@ export function CheckView() {
           )}
         </div>
       </div>
-      <Waiting />
+      <LongTaskProgress />
       <NoticeBar />
     </FullPageDialog>
   )

@@ -58,7 +58,7 @@ export function Histories({ opened }: { opened: Opened }) {
             {countText(opened, count('differs'), count('undecided'))}
           </output>
           {isMarking && (
-            <Button look="link" className="text-14" onClick={stop}>
+            <Button variant="link" className="text-14" onClick={stop}>
               {strings.stop()}
             </Button>
           )}
@@ -70,7 +70,7 @@ export function Histories({ opened }: { opened: Opened }) {
             .map((sort) => (
               <Button
                 key={sort}
-                look="bare"
+                variant="bare"
                 aria-pressed={only === sort}
                 onClick={() => setOnly(only === sort ? null : sort)}
                 className={`text-14 font-bold aria-pressed:underline aria-pressed:decoration-2 aria-pressed:underline-offset-4 ${looks[sort]}`}

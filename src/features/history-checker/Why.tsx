@@ -1,7 +1,7 @@
 import type { LinearizabilityResult, LinearizabilityViolation } from '../../core/checkers/linearizability/result.ts'
 import type { WorkloadResult } from '../../core/checkers/maelstrom/result.ts'
 import { formatHistoryOp } from '../../view-model/scene/format-requests.ts'
-import { Octagon, Icon } from '../../ui/components/Icon.tsx'
+import { ViolationIcon, Icon } from '../../ui/components/Icon.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import type { Case } from './store.ts'
 import { strings } from './texts.ts'
@@ -78,7 +78,7 @@ export const CallRows = ({ ids, shown, culprit, calls, selected, onSelect }: Cal
               onClick={() => onSelect(call.id)}
               className={`flex min-h-11 w-full flex-wrap items-center gap-x-2 border-b px-2 py-1 text-start text-14 aria-pressed:outline-2 aria-pressed:-outline-offset-2 aria-pressed:outline-ink ${isCulprit ? 'border-b-2 border-lost bg-lost-soft' : 'border-line hover:bg-bg'}`}
             >
-              {isCulprit && <Octagon size={16} />}
+              {isCulprit && <ViolationIcon size={16} />}
               {call.does === 'txn' && <span className="font-bold">{call.id}</span>}
               <span className="me-auto font-mono font-semibold">
                 <span aria-hidden={isCulprit}>{text}</span>
@@ -116,7 +116,7 @@ function Last({ ids, atFirst = more, children }: LastProps) {
   return (
     <>
       {hidden > 0 && (
-        <Button look="link" className="text-14" onClick={() => setCount(count + more)}>
+        <Button variant="link" className="text-14" onClick={() => setCount(count + more)}>
           {strings.callsBefore({ count: hidden })}
         </Button>
       )}

@@ -5,7 +5,7 @@ import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import type { TextFile, SkippedFile } from '../../core/history-formats/read-history.ts'
 import { translate } from '../../lib/i18n.ts'
-import { awaited, isStopped } from '../../ui/state/long-task.ts'
+import { runLongTask, isAbortError } from '../../ui/state/long-task.ts'
 import { createWorkerClient, type WorkerClient } from '../../ui/browser/worker-client.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import type { As, Entry, Examination, Excerpt, Mark } from './examine.ts'
@@ -66,7 +66,7 @@ export async function openHistories(given: readonly File[], onRead: () => void):
   useUi.setState({ drawer: null, menu: null, notice: null })
   const next = hireExaminer()
   try {
-    const { files, entries, skipped } = await awaited(strings.reading({ file }), async () => {
+    const { files, entries, skipped } = await runLongTask(strings.reading({ file }), async () => {
       // Not in the worker: that of a page that was opened as a file gets nothing out of one in WebKit.
       const results = await Promise.allSettled(
         given.map(async (each) => ({ name: each.name, text: await each.text() })),
@@ -116,7 +116,7 @@ export async function show(index: number, as: As = {}): Promise<void> {
   const mine = turn
   const text = strings.judging({ count: entry.calls, model: as.model ?? entry.model })
   try {
-    const shown = await awaited(text, async (_, tellShare) => {
+    const shown = await runLongTask(text, async (_, tellShare) => {
       const { guard: hear, api: call } = present(opened)
       const { history, ...rest } = await hear(call.judge(index, as, proxy(tellShare)))
       const calls: Call[] = []
@@ -163,7 +163,7 @@ function letGo(): void {
 
 export function stop(): void {
   letGo()
-  useUi.getState().waiting?.stop()
+  useUi.getState().longTask?.cancel()
 }
 
 export function close(): void {
@@ -175,10 +175,10 @@ export function close(): void {
 const isOfHistory = (error: unknown): error is Error => error instanceof Error && error.name === 'HistoryError'
 
 function tell(error: unknown, file: string): void {
-  if (isStopped(error)) return
+  if (isAbortError(error)) return
   if (isOfHistory(error)) complain(translate(error.message))
   else if (error instanceof DOMException) complain(strings.unreadable({ file }))
   else complain(strings.brokeOff({ file }))
 }
 
-const complain = (text: string): void => useUi.getState().notify({ text, actions: [] })
+const complain = (text: string): void => useUi.getState().setNotice({ text, actions: [] })

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { refreshLectures, useLectures } from './storage.ts'
-import { placeOf, useLecturePosition } from '../../ui/state/lecture-position.ts'
+import { getLecturePosition, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { isSent } from './ownership.ts'
 import { useSaved } from '../saved-work/state.ts'
 import './from-link.css'
@@ -25,7 +25,7 @@ function useSent(): Sent | undefined {
   const isNamed = useSaved(({ present }) => present !== null)
   const given = useLecturePosition(({ lecture }) => lecture)
   const kept = useKeptLectures()
-  const place = placeOf(work)
+  const place = getLecturePosition(work)
   const lecture = place?.lecture ?? given
   const isLectureSent = lecture !== null && kept !== undefined && isSent(lecture, kept)
   // The parts of a lecture are as much one's own as the lecture.
@@ -33,7 +33,7 @@ function useSent(): Sent | undefined {
   // An exercise is for students, not for a hall.
   const isPresenting = useUi(({ theme }) => theme === 'projector')
   const hasGoal = !isPresenting && place?.lecture?.parts[place.part]?.goal !== undefined
-  const hasWords = work.hasSentWords === true || hasGoal
+  const hasWords = work.hasCustomText === true || hasGoal
   if (hasWords && !isOurs) return 'run'
   return isLectureSent ? 'lecture' : undefined
 }

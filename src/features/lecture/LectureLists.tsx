@@ -26,7 +26,7 @@ export function Lectures() {
       <section className="pt-2">
         <div className="mb-2 flex flex-wrap items-center gap-x-4 gap-y-1">
           <h2 className="text-20 font-bold">{strings.yourLectures()}</h2>
-          <Button look="filled" onClick={() => showLecture({ lecture: 1, title: '', parts: [] })}>
+          <Button variant="filled" onClick={() => showLecture({ lecture: 1, title: '', parts: [] })}>
             <Icon name="plus" size={18} /> {strings.makeLecture()}
           </Button>
         </div>
@@ -86,7 +86,7 @@ function Small({ part }: { part: LecturePart }) {
   const title = translate(about?.title ?? '')
   const open = async () => {
     useUi.getState().openDrawer(null)
-    await opener.work(() => openPart(part))
+    await opener.workspace(() => openPart(part))
   }
   return (
     <li className="w-21 shrink-0 laptop:shrink">

@@ -2,7 +2,7 @@ import { Suspense, use } from 'react'
 import { ScenarioError } from '../../core/engine/errors.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { LecturePart } from '../../runtime/lecture/lecture.ts'
-import { inBackground, record, createRun } from '../../ui/state/time-slicing.ts'
+import { enqueueBackgroundJob, recordRun, createRun } from '../../ui/state/time-slicing.ts'
 import { ScenarioPicture, Small } from '../library/thumbnails/Picture.tsx'
 import type { Thumbnail } from '../library/thumbnails/thumbnail.ts'
 import { playedIn, type About } from './part-info.ts'
@@ -35,7 +35,7 @@ const Own = ({ part }: { part: LecturePart }) => <Small picture={use(drawnOf(par
 const drawn = new Map<string | undefined, Promise<Thumbnail | undefined>>()
 
 function drawnOf(part: LecturePart): Promise<Thumbnail | undefined> {
-  const known = drawn.get(part.run) ?? inBackground(() => draw(part))
+  const known = drawn.get(part.run) ?? enqueueBackgroundJob(() => draw(part))
   drawn.set(part.run, known)
   return known
 }
@@ -45,7 +45,7 @@ async function draw(part: LecturePart): Promise<Thumbnail | undefined> {
   const { scenario } = await playedIn(part)
   try {
     const run = createRun(scenario, await loadProtocolFor(scenario))
-    await record(run)
+    await recordRun(run)
     const { thumbnailOf } = await import('../library/thumbnails/draw.ts')
     return thumbnailOf(run)
   } catch (error) {

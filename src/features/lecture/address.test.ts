@@ -6,7 +6,7 @@ import { addressAt, lectureAddress } from './address.ts'
 import { useLectures } from './storage.ts'
 import { openParcel } from './open-bundle.ts'
 import { lectureNow, takeLecture } from './editor/store.ts'
-import { enter, useLecturePosition } from '../../ui/state/lecture-position.ts'
+import { enterLecturePosition, useLecturePosition } from '../../ui/state/lecture-position.ts'
 
 const lecture: Lecture = { lecture: 1, title: 'Mine', parts: [{ scenario: 'E3' }, { scenario: 'F1' }] }
 const link = encodeLecture(lecture)
@@ -17,7 +17,7 @@ test.each([
 ])('%s of a lecture opens, and the address goes on naming it', async (_, address, id, part) => {
   const work = await openParcel(`https://a.example/lab/${address}`)
   expect(work.origin.id).toBe(id)
-  enter(work)
+  enterLecturePosition(work)
   expect(useLecturePosition.getState()).toMatchObject({ lecture, part })
   expect(await lectureAddress(work)).toBe(address)
 })
@@ -35,10 +35,10 @@ test('a whole link opens the lecture to be given or changed; it is kept when som
 })
 
 test('an address that leads back to where the lecture stands finds it as it was', async () => {
-  enter(await openParcel(link))
-  useLecturePosition.setState({ scene: 2 })
-  enter(await openParcel(link))
-  expect(useLecturePosition.getState()).toMatchObject({ lecture, part: 0, scene: 2 })
+  enterLecturePosition(await openParcel(link))
+  useLecturePosition.setState({ slide: 2 })
+  enterLecturePosition(await openParcel(link))
+  expect(useLecturePosition.getState()).toMatchObject({ lecture, part: 0, slide: 2 })
 })
 
 test('a part that the lecture does not have is told in words', async () => {

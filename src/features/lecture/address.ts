@@ -1,5 +1,5 @@
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { placeOf } from '../../ui/state/lecture-position.ts'
+import { getLecturePosition } from '../../ui/state/lecture-position.ts'
 import { type Lecture } from '../../runtime/lecture/lecture.ts'
 
 /** A lecture in the address: its link, behind `part=3%23` where another part than the first is shown. */
@@ -9,7 +9,7 @@ const links = new WeakMap<Lecture, string>()
 
 /** From # on; undefined where the work is no part of a lecture. Throws a `LinkError` for what is too large. */
 export async function lectureAddress(work: Workspace): Promise<string | undefined> {
-  const { lecture, part = 0 } = placeOf(work) ?? {}
+  const { lecture, part = 0 } = getLecturePosition(work) ?? {}
   if (!lecture) return undefined
   const { encodeLecture } = await import('../../runtime/share-link/lecture-link.ts')
   const link = links.get(lecture) ?? encodeLecture(lecture)

@@ -8,7 +8,7 @@ import { strings } from '../saved-work/strings.ts'
 import { learn } from './part-info.ts'
 import { forEachWithProgress } from '../../ui/state/time-slicing.ts'
 import { openRecorded } from './open-part.ts'
-import { type Task } from '../../ui/state/long-task.ts'
+import { type LongTaskContext } from '../../ui/state/long-task.ts'
 
 const version = 1
 
@@ -37,7 +37,7 @@ export async function readLectureFile(content: string, file: string): Promise<Le
  * Whether a part of somebody else's lecture can be shown, and its run comes to an end. Throws a `LinkError` or a `ScenarioError` where not,
  * and an `AbortError` where somebody stops it.
  */
-export async function tryPart(part: LecturePart, task: Task): Promise<void> {
+export async function tryPart(part: LecturePart, task: LongTaskContext): Promise<void> {
   // The library's own were played when the page was built.
   if (part.run !== undefined) await openRecorded(part.run, task)
   await learn(part, task.signal)

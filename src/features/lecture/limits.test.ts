@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { encodeBundle } from '../../runtime/share-link/bundle.ts'
 import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
-import { isStopped } from '../../ui/state/long-task.ts'
+import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { readLectureFile } from './file.ts'
 import { openParcel } from './open-bundle.ts'
@@ -35,11 +35,11 @@ test('all parts of a lecture share one progress bar, and Cancel stops them', asy
   const run = encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'AAAA' })
   const file = JSON.stringify({ lecture: 1, title: 'A', parts: Array.from({ length: 10 }, () => ({ run })) })
   const tasks = new Set<unknown>()
-  const unsubscribe = useUi.subscribe(({ waiting }) => {
-    if (waiting) tasks.add(waiting.stop)
-    if ((waiting?.share ?? 0) >= 0.3) waiting?.stop()
+  const unsubscribe = useUi.subscribe(({ longTask: waiting }) => {
+    if (waiting) tasks.add(waiting.cancel)
+    if ((waiting?.progress ?? 0) >= 0.3) waiting?.cancel()
   })
-  await expect(readLectureFile(file, 'a.json')).rejects.toSatisfy(isStopped)
+  await expect(readLectureFile(file, 'a.json')).rejects.toSatisfy(isAbortError)
   unsubscribe()
   expect(tasks.size).toBe(1)
 })

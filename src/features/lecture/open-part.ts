@@ -2,15 +2,15 @@ import type { Lecture, LecturePart } from '../../runtime/lecture/lecture.ts'
 import { getSlides, type Slide, goToSlide } from '../../runtime/lecture/slides.ts'
 import { locateAllStops } from '../../runtime/player/sync.ts'
 import { getActiveStops } from '../../runtime/player/stops.ts'
-import { openPreset, openShared, type Workspace } from '../../ui/state/workspace.ts'
-import { mendedOf } from '../../ui/state/variant.ts'
+import { openPreset, openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
+import { getFixedRun } from '../../ui/state/variant-runs.ts'
 import { addStory } from '../lesson/counterfactual/story.ts'
 import { addFix, fixBeside } from '../lesson/fix.tsx'
 import { setExercise } from '../lesson/task.ts'
-import { holdAtStops, putInto, type LecturePosition } from '../../ui/state/lecture-position.ts'
+import { holdAtStops, setLecturePosition, type LecturePosition } from '../../ui/state/lecture-position.ts'
 import { storyOf, storyPlace, tellsOf } from './story.ts'
-import { playThrough } from '../../ui/state/time-slicing.ts'
-import { type Task } from '../../ui/state/long-task.ts'
+import { recordRunWithProgress } from '../../ui/state/time-slicing.ts'
+import { type LongTaskContext } from '../../ui/state/long-task.ts'
 import { toLinkError } from '../../runtime/share-link/error.ts'
 
 /** Stood still at its first scene. Throws a `LinkError` in words. */
@@ -28,11 +28,11 @@ export const openStory = ({ scenario = '', variant, run }: LecturePart): Promise
   run === undefined ? openPreset(scenario, variant) : openRecorded(run)
 
 /** Opens the link of a part, and also records the run with the fix if the lecture shows its stops. Throws a `LinkError`. */
-export async function openRecorded(link: string, task?: Task): Promise<Workspace> {
-  const work = await openShared(link, task)
-  const fixed = mendedOf(work.player.run(), work)
+export async function openRecorded(link: string, task?: LongTaskContext): Promise<Workspace> {
+  const work = await openSharedLink(link, task)
+  const fixed = getFixedRun(work.player.run(), work)
   try {
-    if (fixed && getActiveStops(fixed.plan).length > 0) await playThrough(fixed, task)
+    if (fixed && getActiveStops(fixed.plan).length > 0) await recordRunWithProgress(fixed, task)
   } catch (error) {
     throw toLinkError(error)
   }
@@ -55,13 +55,13 @@ export async function openIn(
   const scenes = scenesIn(work, part)
   const scene = at(scenes)
   if (scene !== 0) showScene(work, scenes[scene], answers)
-  putInto({ lecture, part: place, scene, answers }, work)
+  setLecturePosition({ lecture, part: place, slide: scene, answers }, work)
   return work
 }
 
 export function scenesIn(work: Workspace, part: LecturePart): readonly Slide[] {
   const story = work.player.getState().runs[storyPlace(work)]?.run ?? storyOf(work)
-  const fixed = mendedOf(story, work)
+  const fixed = getFixedRun(story, work)
   return getSlides(
     locateAllStops(story),
     fixed && (getActiveStops(fixed.plan).length > 0 ? locateAllStops(fixed) : []),

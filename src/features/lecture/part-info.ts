@@ -12,7 +12,7 @@ import { getActiveStops } from '../../runtime/player/stops.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './playback/strings.ts'
-import { inBackground, record, createRun } from '../../ui/state/time-slicing.ts'
+import { enqueueBackgroundJob, recordRun, createRun } from '../../ui/state/time-slicing.ts'
 import { omit } from '../../lib/omit.ts'
 
 /** What is shown of a part without playing it. */
@@ -41,7 +41,7 @@ async function aboutPart(part: LecturePart, signal?: AbortSignal): Promise<About
   if (!isWhole || words) {
     const run = createRun(scenario, await loadProtocolFor(scenario), words)
     // The order of the stops is known only once the run has been simulated.
-    if (!isWhole) await record(run, () => signal?.throwIfAborted())
+    if (!isWhole) await recordRun(run, () => signal?.throwIfAborted())
     asking = isWhole
       ? getActiveStops(run.plan)
       : locateAllStops(run)
@@ -103,7 +103,7 @@ export function useAbout(part: LecturePart): About | null | undefined {
       }
       setLoaded(key)
     }
-    if (!known.has(key)) void (part.run === undefined ? load() : inBackground(load))
+    if (!known.has(key)) void (part.run === undefined ? load() : enqueueBackgroundJob(load))
     return () => {
       isShown = false
     }

@@ -1,6 +1,6 @@
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Radios } from '../../ui/components/Select.tsx'
+import { RadioGroup } from '../../ui/components/Select.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { tryIt } from './attempt.ts'
@@ -22,7 +22,7 @@ export function About() {
         <Section title={strings.yourTurn()}>
           <p>{translate(task?.say ?? lesson?.goal ?? '')}</p>
           {task && (
-            <Button look="outline" className="mt-2 text-14" onClick={() => tryIt(work)}>
+            <Button variant="outline" className="mt-2 text-14" onClick={() => tryIt(work)}>
               {strings.begin()}
             </Button>
           )}
@@ -60,11 +60,11 @@ function Telling() {
   const telling = useProgress((progress) => progress.telling)
   return (
     <Section title={strings.telling()}>
-      <Radios
+      <RadioGroup
         label={strings.telling()}
         options={choices.map(({ id, title }) => ({ id, title: title() }))}
-        chosen={telling}
-        onChoose={tell}
+        value={telling}
+        onChange={tell}
         className="flex-col"
       />
     </Section>

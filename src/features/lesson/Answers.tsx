@@ -30,7 +30,7 @@ export function Answers({ options, onAnswer }: AnswersProps) {
       <p className="answers-foot">
         <span className="answers-when">{strings.stopped({ time: formatTime(at, player.run().plan) })}</span>
         <Terms of={options} />
-        <Button look="link" onClick={() => onAnswer('skip')}>
+        <Button variant="link" onClick={() => onAnswer('skip')}>
           {strings.justShowMe()}
         </Button>
       </p>

@@ -4,7 +4,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { note } from './progress/store.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { usePlayerState, useView, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { showSolution, standingOf, tryIt, type Attempt } from './attempt.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { placesIn, showAt } from './counterfactual/story.ts'
@@ -33,7 +33,7 @@ export function GoalLine() {
 export function GoalInFull() {
   const work = useWorkspace()
   const goal = useGoal()
-  const state = useView(() => stateText(standingOf(work), taskOf(work)))
+  const state = usePlayerSelector(() => stateText(standingOf(work), taskOf(work)))
   return (
     goal && (
       <Section title={strings.yourTurn()}>
@@ -59,7 +59,7 @@ function Goal() {
   const task = taskOf(work)
   const { hint, solution, isExercise = false } = task ?? {}
   const { narration } = usePlayerState()
-  const standing = useView(() => standingOf(work))
+  const standing = usePlayerSelector(() => standingOf(work))
   const isReached = hasReached(standing)
   useEffect(() => {
     if (isReached && isPreset && !isExercise) note(origin.id, { reached: true })
@@ -70,28 +70,28 @@ function Goal() {
     <section aria-label={strings.goal()} className="goal">
       <output data-reached={isReached || undefined}>{stateText(standing, task)}</output>
       {isExercise && (
-        <Button look="link" className="goal-act font-semibold" onClick={() => openHandIn(work)}>
+        <Button variant="link" className="goal-act font-semibold" onClick={() => openHandIn(work)}>
           {strings.handIn()}
         </Button>
       )}
       {hint && !isReached && !isSolution && (
-        <Button look="link" className="goal-act" onClick={() => choose(work, { hasHint: true })}>
+        <Button variant="link" className="goal-act" onClick={() => choose(work, { hasHint: true })}>
           {strings.hint()}
         </Button>
       )}
       {standing.kind !== 'attempt' && (
-        <Button look="link" className="goal-act" onClick={() => tryIt(work)}>
+        <Button variant="link" className="goal-act" onClick={() => tryIt(work)}>
           {strings.begin()}
         </Button>
       )}
       {solution && !isReached && !isSolution && (
-        <Button look="link" className="goal-act" onClick={() => showSolution(work)}>
+        <Button variant="link" className="goal-act" onClick={() => showSolution(work)}>
           {strings.giveUp()}
         </Button>
       )}
       {narration === 'none' && (
         <Button
-          look="link"
+          variant="link"
           className="goal-act"
           onClick={() => {
             choose(work, { isTold: true })
@@ -102,7 +102,7 @@ function Goal() {
         </Button>
       )}
       {(isReached || isSolution) && !isInExercise && (
-        <Button look="link" className="goal-act" onClick={() => choose(work, { isTrying: false })}>
+        <Button variant="link" className="goal-act" onClick={() => choose(work, { isTrying: false })}>
           {strings.done()}
         </Button>
       )}
@@ -153,7 +153,7 @@ function effortText(
 /** In the sentence's place, until it was read. */
 export function Hint() {
   const work = useWorkspace()
-  const isReached = useView(() => hasReached(standingOf(work)))
+  const isReached = usePlayerSelector(() => hasReached(standingOf(work)))
   // It would stand in the place of the news that it is needed no more.
   useEffect(() => {
     if (isReached) choose(work, { hasHint: false })
@@ -164,7 +164,7 @@ export function Hint() {
       over={strings.hint()}
       text={translate(taskOf(work)?.hint ?? '')}
       action={
-        <Button look="outline" onClick={() => choose(work, { hasHint: false })}>
+        <Button variant="outline" onClick={() => choose(work, { hasHint: false })}>
           {strings.goBack()}
         </Button>
       }

@@ -3,7 +3,7 @@ import type { ShownStop } from '../../runtime/player/session.ts'
 import { isStopOutdated } from '../../runtime/player/stops.ts'
 import { Caption } from './caption/Caption.tsx'
 import { useInView, CaptionBox } from './caption/CaptionBox.tsx'
-import { usePlayer, usePlayerState, useView } from '../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { useAside } from './aside.ts'
 import { offersNext } from './offers-next.ts'
@@ -40,7 +40,7 @@ export function Lesson({ stop, status }: LessonProps) {
 function Explanation({ stop: shown, over }: { stop: ShownStop; over: string | undefined }) {
   const { stop, question: settles } = shown
   const player = usePlayer()
-  const callout = useView(
+  const callout = usePlayerSelector(
     () => settles && calloutOf(player, settles, settlingEvent(player.run(), shown, player.getState().moment)),
   )
   useCallout(callout)
@@ -121,7 +121,7 @@ function Rule() {
 function GoOn() {
   const player = usePlayer()
   return (
-    <Button look="filled" className="go-on rounded-pill" onClick={() => player.continueFromStop()}>
+    <Button variant="filled" className="go-on rounded-pill" onClick={() => player.continueFromStop()}>
       {strings.goOn()}
     </Button>
   )

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
 import { getCaption } from '../../view-model/narration/caption.ts'
-import { mendedOf } from '../../ui/state/variant.ts'
+import { getFixedRun } from '../../ui/state/variant-runs.ts'
 import { openPreset, type Workspace } from '../../ui/state/workspace.ts'
 
 /** What the page says once somebody has acted: what this run did, and nothing that was written for another one. */
@@ -49,7 +49,7 @@ describe('a run that somebody has acted upon asks nothing and grades nobody, and
 
   test('nor is the scenario’s question said where a setting was changed at the beginning', async () => {
     const { player, ...rest } = await openPreset('E3')
-    const fixed = mendedOf(player.run(), rest)
+    const fixed = getFixedRun(player.run(), rest)
     if (!fixed) throw new Error('E3 has a fix')
     expect(getCaption(fixed, { at: 0, step: 0 }).text).toBe('OK only once a majority has it')
   })

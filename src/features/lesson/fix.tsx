@@ -1,7 +1,7 @@
 import { use } from 'react'
 import type { RunEntry } from '../../runtime/player/run-list.ts'
 import { translate } from '../../lib/i18n.ts'
-import { isMendedBy, mendedOf, playBeside } from '../../ui/state/variant.ts'
+import { isFixedVersion, getFixedRun, compareWithVariant } from '../../ui/state/variant-runs.ts'
 import { OpenerContext, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { showLogs, useLogs } from '../log-view/show.ts'
@@ -28,7 +28,7 @@ export function useFix(): Fix | undefined {
     return { title: logsSay.byCause(), see: () => showLogs(work.player, 'cause') }
   }
   const fix = work.origin.variants?.find(({ id }) => id === 'fixed')
-  if (!fix || beside || !mendedOf(run, work)) return undefined
+  if (!fix || beside || !getFixedRun(run, work)) return undefined
   return { title: translate(fix.title), see: isWhole ? () => seeFix(work) : undefined }
 }
 
@@ -42,13 +42,13 @@ function seeFix(work: Workspace): void {
 /** The place of the same run with the fix among all; -1: nobody has asked for it. */
 export function fixBeside({ player, origin, isPreset }: Workspace): number {
   const run = player.run()
-  const isIt = (entry: RunEntry) => !entry.isHidden && isMendedBy(run, entry.run, { origin, isPreset })
+  const isIt = (entry: RunEntry) => !entry.isHidden && isFixedVersion(run, entry.run, { origin, isPreset })
   return player.getState().runs.findIndex(isIt)
 }
 
 export function addFix(work: Workspace): void {
   const fix = work.origin.variants?.find(({ id }) => id === 'fixed')
-  if (fix) playBeside(work, fix, transportSays.theFix())
+  if (fix) compareWithVariant(work, fix, transportSays.theFix())
 }
 
 /** Beside a broken promise. */
@@ -56,7 +56,7 @@ export function SeeTheFix() {
   const fix = useFix()
   if (!fix?.see) return null
   return (
-    <Button look="filled" className="rounded-pill" title={fix.title} onClick={fix.see}>
+    <Button variant="filled" className="rounded-pill" title={fix.title} onClick={fix.see}>
       {strings.seeTheFix()}
     </Button>
   )

@@ -58,13 +58,13 @@ const told = (player: Player) => {
 }
 
 describe('beside it stands', () => {
-  const right = { text: 'In a rollback file beside the database', isRight: true }
+  const right = { text: 'In a rollback file beside the database', isCorrect: true }
 
   test('what was said, crossed out, and what happened', async () => {
     expect(told(await settled(2))).toEqual({
       run: 'A',
       at: ['n1'],
-      lines: [{ text: 'You said: On S1 only, which serves it as before', isRight: false }, right],
+      lines: [{ text: 'You said: On S1 only, which serves it as before', isCorrect: false }, right],
     })
   })
 

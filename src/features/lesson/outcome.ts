@@ -31,8 +31,8 @@ export function calloutOf(player: Player, question: ShownStop, event: TraceEvent
   if (!at || !right || run === undefined) return undefined
   const isRight = said?.right === true
   const lines = [
-    ...(said ? [{ text: strings.youSaidThere(quoted(said)), isRight }] : []),
-    ...(isRight ? [] : [{ text: quoted(right).answer, isRight: true }]),
+    ...(said ? [{ text: strings.youSaidThere(quoted(said)), isCorrect: isRight }] : []),
+    ...(isRight ? [] : [{ text: quoted(right).answer, isCorrect: true }]),
   ]
   return { run, at, lines }
 }

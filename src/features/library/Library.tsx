@@ -17,7 +17,7 @@ import { EssayCard } from './EssayCard.tsx'
 import { SearchField, useFound } from './SearchField.tsx'
 import { ScenarioGrid } from './ScenarioGrid.tsx'
 import { strings } from './strings.ts'
-import { ChooseFile } from '../../ui/components/ChooseFile.tsx'
+import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
 import { fromLab } from '../book/addresses.ts'
 import { enterWorkshop } from '../workshop/enter.ts'
 import { courses, topics, type Course } from './syllabus.ts'
@@ -211,7 +211,7 @@ function OwnWork() {
     >
       <Button onClick={() => openDrawer('build')}>{strings.build()}</Button>
       <Button onClick={() => openDrawer('saved')}>{strings.savedWork()}</Button>
-      <ChooseFile>{strings.checkFile()}</ChooseFile>
+      <FilePickerButton>{strings.checkFile()}</FilePickerButton>
       <p className="px-3 text-14 text-muted max-laptop:hidden">{strings.whatFiles()}</p>
     </section>
   )

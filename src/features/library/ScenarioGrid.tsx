@@ -82,7 +82,7 @@ function Card({ card, meant }: CardProps) {
             </button>
           </h3>
           <Button
-            look="bare"
+            variant="bare"
             className="relative -me-2 gap-1! text-14 text-muted hover:text-ink"
             aria-expanded={hasMore}
             aria-controls={hasMore ? more : undefined}

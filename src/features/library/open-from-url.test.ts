@@ -5,7 +5,7 @@ import { openAsked } from './open-from-url.ts'
 const assign = vi.fn<(address: string) => void>()
 beforeEach(() => {
   vi.stubGlobal('location', { search: '?scenario=E7&theme=dark', assign })
-  useUi.getState().notify(null)
+  useUi.getState().setNotice(null)
 })
 
 test.each([
@@ -20,6 +20,6 @@ test.each([
 
 test('the nearest scenario is one click away', async () => {
   await openAsked('E7')
-  useUi.getState().notice?.actions[0]?.go()
+  useUi.getState().notice?.actions[0]?.onClick()
   expect(assign).toHaveBeenCalledWith('?scenario=E6&theme=dark')
 })

@@ -1,6 +1,6 @@
 import { translate } from '../../lib/i18n.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { openFirst, openPreset, type Workspace } from '../../ui/state/workspace.ts'
+import { openDefaultWorkspace, openPreset, type Workspace } from '../../ui/state/workspace.ts'
 import { strings } from './strings.ts'
 
 /** What an address asks for by id. What there is not is told, with what comes nearest; the page then opens as far as it can without it. */
@@ -17,7 +17,7 @@ export async function openAsked(id: string, variant?: string): Promise<Workspace
       say(strings.nearestTo({ id, near, title: translate((await loadScenario(near)).title) }), {
         scenario: near,
       })
-    return openFirst()
+    return openDefaultWorkspace()
   }
   const { title, variants = [] } = await loadScenario(id)
   const known = variants.map((each) => each.id)
@@ -33,6 +33,6 @@ function say(text: string, instead?: Readonly<Record<string, string>>): void {
     ...Object.fromEntries(new URLSearchParams(location.search)),
     ...instead,
   })
-  const open = { label: strings.openNearest(), go: () => location.assign(`?${query}`) }
-  useUi.getState().notify({ text, actions: instead ? [open] : [] })
+  const open = { label: strings.openNearest(), onClick: () => location.assign(`?${query}`) }
+  useUi.getState().setNotice({ text, actions: instead ? [open] : [] })
 }

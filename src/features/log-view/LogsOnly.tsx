@@ -5,7 +5,7 @@ import { formatLogLine, getMergedLog } from '../../view-model/scene/logs/merged-
 import type { Player } from '../../runtime/player/player.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { useView } from '../../ui/state/usePlayer.ts'
+import { usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
 import './logs.css'
 
@@ -24,10 +24,10 @@ interface LogsProps {
 /** In the place of the stage: what is left of a run for whoever has to find out what happened. */
 export function LogsOnly({ by, onSort, onClose }: LogsProps) {
   const [picked, choose] = useState<number>()
-  const lines = useView((player) => linesAt(player, by, picked))
+  const lines = usePlayerSelector((player) => linesAt(player, by, picked))
   // Before it was written, and in another run, it is not there.
   const chosen = lines.find(({ id }) => id === picked)?.id
-  const latest = useView((player) => linesOf(player, 'cause').at(-1)?.id)
+  const latest = usePlayerSelector((player) => linesOf(player, 'cause').at(-1)?.id)
   const pane = useRef<HTMLOListElement>(null)
   // What was written last is seen, wherever that is.
   useStacked(
@@ -45,7 +45,7 @@ export function LogsOnly({ by, onSort, onClose }: LogsProps) {
             </button>
           ))}
         </fieldset>
-        <Button look="bare" aria-label={strings.close()} title={strings.close()} onClick={onClose}>
+        <Button variant="bare" aria-label={strings.close()} title={strings.close()} onClick={onClose}>
           <Icon name="close" />
         </Button>
       </div>

@@ -5,7 +5,7 @@ import { usePlayer } from '../../ui/state/usePlayer.ts'
 
 /** In which order the logs stand in the place of the stage; null: the stage is seen. A scenario says how it begins. */
 const orderOf = (player: Player, logs: ReturnType<typeof useUi.getState>['logs']): LogOrder | null =>
-  logs?.of === player ? logs.by : (player.run().plan.scenario.logs ?? null)
+  logs?.player === player ? logs.order : (player.run().plan.scenario.logs ?? null)
 
 /** Whoever has a tool in the hand needs something to use it on. */
 export function useLogs(): LogOrder | null {
@@ -13,7 +13,7 @@ export function useLogs(): LogOrder | null {
   return useUi(({ logs, tool }) => (tool === null ? orderOf(player, logs) : null))
 }
 
-export const showLogs = (player: Player, by: LogOrder | null): void => useUi.setState({ logs: { of: player, by } })
+export const showLogs = (player: Player, by: LogOrder | null): void => useUi.setState({ logs: { player, order: by } })
 
 export function toggleLogs(player: Player): void {
   showLogs(player, orderOf(player, useUi.getState().logs) === null ? 'clock' : null)

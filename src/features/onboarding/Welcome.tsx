@@ -7,14 +7,14 @@ import { welcomePartition, getWelcomeMessage, type WelcomeMessage } from '../../
 import { strings as timeSays } from '../../ui/timeline/transport/strings.ts'
 import { intervene } from '../../ui/state/intervene.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Mark } from '../../ui/components/Icon.tsx'
+import { Logo } from '../../ui/components/Icon.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { useOpener, usePlayer, usePlayerState, useView, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { openFirst } from '../../ui/state/workspace.ts'
+import { useOpener, usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { openDefaultWorkspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
 import { fromLab } from '../book/addresses.ts'
 import { strings as headerSays } from '../../ui/header-strings.ts'
-import { mendedOf } from '../../ui/state/variant.ts'
+import { getFixedRun } from '../../ui/state/variant-runs.ts'
 import { accompany } from './reveal-ui.ts'
 import { strings } from './strings.ts'
 import './welcome.css'
@@ -24,7 +24,7 @@ const SEEN_MS = 900
 /** With the fix one write is seen to get its OK before the cut comes. */
 const BEFORE_CUT = msToMicros(2000)
 
-const useGreeting = () => useView((player) => getWelcomeMessage(player.run(), player.getState().moment))
+const useGreeting = () => usePlayerSelector((player) => getWelcomeMessage(player.run(), player.getState().moment))
 
 /** Is there until the whole page has arrived. */
 export function Accompanying() {
@@ -39,10 +39,12 @@ export function WelcomeHeader() {
   const opener = useOpener()
   // Whoever has broken something keeps that run.
   const skip = () =>
-    isAuthoredRun(player.run().plan) ? void opener.work(openFirst) : useUi.setState({ welcome: null })
+    isAuthoredRun(player.run().plan)
+      ? void opener.workspace(openDefaultWorkspace)
+      : useUi.setState({ onboardingStep: null })
   return (
     <header className="page-header flex items-center gap-3 px-4 laptop:px-6">
-      <Mark />
+      <Logo />
       <h1 className="flex-1 text-18 font-bold">{headerSays.faultline()}</h1>
       <nav aria-label={headerSays.page()} className="flex shrink-0 items-center gap-1">
         <FirstEssay />
@@ -99,7 +101,7 @@ export function Welcome() {
   const isPaused = usePlayerState().status === 'paused'
   if (bet && step !== 'healed' && step !== 'lost') setBet(undefined)
   useEffect(() => {
-    if (step === undefined) useUi.setState({ welcome: 'timeline' })
+    if (step === undefined) useUi.setState({ onboardingStep: 'timeline' })
     if (step !== 'bet' && step !== 'lost' && step !== 'safe') return undefined
     player.holdPlayback(SEEN_MS)
     const timer = setTimeout(() => player.pause(), SEEN_MS)
@@ -109,7 +111,7 @@ export function Welcome() {
 
   const offer = (label: string, look: 'outline' | 'filled', go: () => void) => (
     <Button
-      look={look}
+      variant={look}
       className="rounded-pill"
       onClick={() => {
         // The button leaves with the sentence; Tab then leads to those that come.
@@ -126,13 +128,13 @@ export function Welcome() {
   }
   const seeFix = () => {
     const cutAt = msToMicros(getUserEdits(player.run().plan)[0]?.intervention.atMs ?? 0)
-    const fixed = mendedOf(player.run(), work)
+    const fixed = getFixedRun(player.run(), work)
     if (fixed) player.addRun(fixed, { title: timeSays.theFix(), kind: 'fix' })
     player.seek(cutAt - BEFORE_CUT)
     player.play()
   }
   const breakMore = () => {
-    useUi.setState({ welcome: 'tools' })
+    useUi.setState({ onboardingStep: 'tools' })
     // A whole cluster again; Undo brings the cut back.
     player.editScript([])
     player.play()

@@ -12,16 +12,16 @@ export function accompany(player: Player): () => void {
   const countActs = () => getUserEdits(player.run().plan).length
   let acts = countActs()
   const look = (): void => {
-    const { welcome } = useUi.getState()
+    const { onboardingStep: welcome } = useUi.getState()
     const { moment, beside } = player.getState()
     const before = acts
     acts = countActs()
     if (acts > 0) visited.write('yes')
-    if (beside || (welcome === 'tools' && acts > before)) return useUi.setState({ welcome: null })
+    if (beside || (welcome === 'tools' && acts > before)) return useUi.setState({ onboardingStep: null })
     if (welcome === 'tools' || welcome === null) return
     const isOnStory = getWelcomeMessage(player.run(), moment) !== undefined
     const isBreaking = welcome === 'timeline' && acts > before
-    useUi.setState({ welcome: isOnStory ? 'stage' : isBreaking ? 'tools' : 'timeline' })
+    useUi.setState({ onboardingStep: isOnStory ? 'stage' : isBreaking ? 'tools' : 'timeline' })
     // There is no Play to press.
     if (acts > before || (acts < before && isOnStory)) player.play()
   }
@@ -29,17 +29,19 @@ export function accompany(player: Player): () => void {
   player.play()
   const stops = [
     player.onFrame((at) => {
-      if (at >= WELCOME_PARTITION_DEADLINE && acts === 0 && useUi.getState().welcome === 'stage')
+      if (at >= WELCOME_PARTITION_DEADLINE && acts === 0 && useUi.getState().onboardingStep === 'stage')
         player.setSession(start, true)
     }),
     player.subscribe(look),
-    useUi.subscribe(({ welcome, tool, theme, timeView, hasDetails, drawer }, before) => {
-      if (welcome === null) return
-      // The library had stopped a cluster that has no Play.
-      if (before.drawer && !drawer && acts === 0) player.play()
-      if (theme === 'projector' || hasDetails) useUi.setState({ welcome: null })
-      else if (welcome !== 'tools' && (tool || timeView !== 'lanes')) useUi.setState({ welcome: 'tools' })
-    }),
+    useUi.subscribe(
+      ({ onboardingStep: welcome, tool, theme, timeView, isInspectorOpen: hasDetails, drawer }, before) => {
+        if (welcome === null) return
+        // The library had stopped a cluster that has no Play.
+        if (before.drawer && !drawer && acts === 0) player.play()
+        if (theme === 'projector' || hasDetails) useUi.setState({ onboardingStep: null })
+        else if (welcome !== 'tools' && (tool || timeView !== 'lanes')) useUi.setState({ onboardingStep: 'tools' })
+      },
+    ),
   ]
   return () => stops.forEach((stop) => stop())
 }

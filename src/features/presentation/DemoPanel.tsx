@@ -2,7 +2,7 @@ import { translate } from '../../lib/i18n.ts'
 import { formatTime } from '../../view-model/scene/display-names.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
-import { usePlayer, usePlayerState, useView, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { addStopHere, retellOrSay } from '../stop-editor/store.ts'
 import { StopList } from '../stop-editor/StopList.tsx'
 import { strings } from '../stop-editor/strings.ts'
@@ -15,7 +15,7 @@ import { addressOf } from '../share/site.ts'
 import { useLink } from '../share/useLink.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { beginningOf } from '../../ui/state/run-title.ts'
+import { createRewoundWorkspace } from '../../ui/state/workspace-helpers.ts'
 import { openSpeaker } from './keys.ts'
 
 /** For a lecturer: a title, where the run stops and what is said and asked there; then how it is given. */
@@ -26,12 +26,12 @@ export function DemoPanel() {
   return (
     <>
       <div className="mb-6">
-        <TextField label={strings.title()} value={translate(player.run().plan.scenario.title)} onValue={rename} />
+        <TextField label={strings.title()} value={translate(player.run().plan.scenario.title)} onChange={rename} />
       </div>
       <Section title={strings.stops()}>
         <p className="mb-3 text-14">{strings.about()}</p>
         <div className="mb-3 flex flex-wrap items-center gap-x-3">
-          <Button look="filled" onClick={() => addStopHere(player)}>
+          <Button variant="filled" onClick={() => addStopHere(player)}>
             {strings.addHere()}
           </Button>
           <Here />
@@ -44,7 +44,7 @@ export function DemoPanel() {
 }
 
 function Here() {
-  const time = useView((player) => formatTime(player.getState().at, player.run().plan))
+  const time = usePlayerSelector((player) => formatTime(player.getState().at, player.run().plan))
   return <span className="text-14 text-muted tabular-nums">{strings.at({ time })}</span>
 }
 
@@ -54,7 +54,7 @@ function Give() {
   const { player } = work
   const run = player.run()
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- another run begins otherwise
-  const beginning = useMemo(() => beginningOf(work), [work, run])
+  const beginning = useMemo(() => createRewoundWorkspace(work), [work, run])
   const made = useLink(beginning)
   const bytes = made && 'link' in made ? bytesOf(addressOf(made.link)) : 0
   const tooLong = run.plan.scenario.stops?.length ? strings.tooLongWithStops : strings.tooLongForCode
@@ -66,7 +66,7 @@ function Give() {
       {bytes > addressBytesMax && <p className="mt-2 text-14">{tooLong({ bytes, most: addressBytesMax })}</p>}
       <div className="mt-3 flex flex-col items-start gap-2">
         <Button
-          look="outline"
+          variant="outline"
           onClick={() => {
             player.seekToStart()
             useUi.getState().openDrawer('qr')
@@ -74,10 +74,10 @@ function Give() {
         >
           {strings.showCode()}
         </Button>
-        <Button look="outline" onClick={() => saveScenario(work)}>
+        <Button variant="outline" onClick={() => saveScenario(work)}>
           {strings.saveFile()}
         </Button>
-        <Button look="filled" className="mt-2" onClick={() => give(work)}>
+        <Button variant="filled" className="mt-2" onClick={() => give(work)}>
           {strings.giveIt()}
         </Button>
         <p className="text-14 text-muted">{strings.aboutGiving()}</p>
@@ -90,6 +90,6 @@ function Give() {
 function give({ player }: Workspace): void {
   player.seekToStart()
   player.setSession({ ...player.session(), answers: new Map(), stop: null, isPreparedDemo: true }, false)
-  useUi.setState({ theme: 'projector', hasDetails: false, toast: null })
+  useUi.setState({ theme: 'projector', isInspectorOpen: false, toast: null })
   openSpeaker()
 }

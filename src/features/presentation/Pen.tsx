@@ -18,7 +18,7 @@ export function Pen() {
       <Paper />
       <div className="absolute inset-x-0 top-3 mx-auto flex w-fit max-w-full items-center gap-2 rounded-card bg-ink py-0.5 ps-4 pe-1 text-14 text-bg">
         <output>{strings.drawing()}</output>
-        <Button look="bare" className="font-bold underline underline-offset-4" onClick={put}>
+        <Button variant="bare" className="font-bold underline underline-offset-4" onClick={put}>
           {strings.stopDrawing()}
         </Button>
       </div>

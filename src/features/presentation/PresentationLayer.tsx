@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import { putInto } from '../lecture/playback/navigate.ts'
 import { useInStep } from './speaker/WindowSync.ts'
 import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { lazily } from '../../ui/components/lazy-component.tsx'
+import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { ExternalContentBadge } from '../lecture/ExternalContentBadge.tsx'
 import { Pen } from './Pen.tsx'
@@ -10,11 +10,11 @@ import { Spotlight } from './Spotlight.tsx'
 import { useHall, hall } from './state.ts'
 import { StopNumber } from './StopNumber.tsx'
 import './presentation.css'
-import { Over } from '../../ui/components/FullPageDialog.tsx'
+import { Modal } from '../../ui/components/FullPageDialog.tsx'
 import { strings } from './strings.ts'
 
-const PlaceHere = lazily(() => import('../lecture/playback/LecturePosition.tsx'), 'PlaceHere')
-const HallMenu = lazily(() => import('./PresentationMenu.tsx'), 'PresentationMenu')
+const PlaceHere = lazyComponent(() => import('../lecture/playback/LecturePosition.tsx'), 'PlaceHere')
+const HallMenu = lazyComponent(() => import('./PresentationMenu.tsx'), 'PresentationMenu')
 
 /** What the audience's page has of a lecture: it is in step with the speaker's window, and what lies over it in a hall. */
 export function PresentationLayer() {
@@ -61,7 +61,7 @@ const showAgain = () => hall.setState({ isDark: false })
 
 /** Nothing to look at but the lecturer. What was there is out of reach until any key, click or touch. */
 const BlackPage = () => (
-  <Over
+  <Modal
     aria-label={strings.black()}
     className="black-page"
     onClose={showAgain}

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { Button as Opener, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { useStageMenu } from '../../ui/hooks/useStageMenu.ts'
-import { useUi, type Drawer } from '../../ui/state/ui-store.ts'
+import { useUi, type DrawerId } from '../../ui/state/ui-store.ts'
 import { toggleDark, toggleDrawing, toggleSpotlight, openSpeaker } from './keys.ts'
 import { strings } from './strings.ts'
 import '../../ui/components/stage-menu.css'
@@ -13,7 +13,7 @@ interface Entry {
   readonly go: () => void
 }
 
-const opening = (drawer: Drawer) => () => useUi.getState().openDrawer(drawer)
+const opening = (drawer: DrawerId) => () => useUi.getState().openDrawer(drawer)
 
 const forTheHall: readonly Entry[] = [
   { title: strings.room, go: opening('room') },
@@ -36,7 +36,7 @@ const other: readonly Entry[] = [
   {
     title: strings.details,
     key: 'I',
-    go: () => useUi.setState(({ hasDetails }) => ({ hasDetails: !hasDetails })),
+    go: () => useUi.setState(({ isInspectorOpen: hasDetails }) => ({ isInspectorOpen: !hasDetails })),
   },
   { title: strings.help, key: '?', go: opening('help') },
   { title: strings.end, go: () => useUi.getState().setTheme('system') },
@@ -44,7 +44,7 @@ const other: readonly Entry[] = [
 
 /** All that a presentation has by key, for the mouse: it has no header. */
 export function PresentationMenu() {
-  const { isOpen, setOpen, box, choose } = useStageMenu()
+  const { isOpen, setOpen, wrapperRef: box, choose } = useStageMenu()
   useEffect(
     () => () => {
       document.documentElement.removeAttribute('data-dim')

@@ -1,7 +1,7 @@
 import { locateAllStops } from '../../runtime/player/sync.ts'
 import { prepare } from '../stop-editor/store.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Panel } from '../../ui/components/Panel.tsx'
+import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
@@ -17,18 +17,18 @@ export function Stops() {
   const openDrawer = useUi((ui) => ui.openDrawer)
   const close = () => openDrawer(null)
   return (
-    <Panel title={strings.stopsAndDemo()} onClose={close}>
+    <DrawerPanel title={strings.stopsAndDemo()} onClose={close}>
       <Section title={strings.stops()}>
         <p className="mb-3 text-14 text-muted">
           {locateAllStops(player.run()).length === 0 ? stopStrings.noStopsInScenario() : strings.aboutStops()}
         </p>
         <StopButtons onGone={close} />
         <p className="mt-5 mb-3 text-14">{strings.aboutPreparing()}</p>
-        <Button look="outline" onClick={prepare}>
+        <Button variant="outline" onClick={prepare}>
           {strings.prepare()}
         </Button>
       </Section>
-    </Panel>
+    </DrawerPanel>
   )
 }
 
@@ -42,7 +42,7 @@ export function StopButtons({ onGone }: { onGone?: () => void }) {
       {locateAllStops(player.run()).map(({ index }, place) => (
         <Button
           key={index}
-          look="outline"
+          variant="outline"
           className="px-0! aria-[current=step]:bg-ink aria-[current=step]:text-bg"
           aria-label={strings.stop({ number: place + 1 })}
           aria-current={stop?.index === index ? 'step' : undefined}

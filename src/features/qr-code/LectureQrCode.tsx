@@ -73,7 +73,7 @@ function PartRow({ part, number, onChoose }: PartRowProps) {
   return (
     <li className="border-b border-line">
       <Button
-        look="bare"
+        variant="bare"
         className="w-full justify-start! gap-4! py-2 text-start hover:bg-panel"
         disabled={!onChoose}
         onClick={onChoose}
@@ -113,7 +113,7 @@ function OfPart({ part, number, made, of, onBack }: OfPartProps) {
         </>
       }
     >
-      <Button look="outline" className="self-start" onClick={onBack}>
+      <Button variant="outline" className="self-start" onClick={onBack}>
         {strings.otherPart()}
       </Button>
     </Poster>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Button } from '../../ui/components/Button.tsx'
-import type { Drawer } from '../../ui/state/ui-store.ts'
+import type { DrawerId } from '../../ui/state/ui-store.ts'
 import { addressOf, site } from '../share/site.ts'
 import type { Made } from '../share/useLink.ts'
 import { addressBytesMax, bytesOf, codeOf, isForPhones } from './code.ts'
@@ -20,7 +20,7 @@ interface PosterProps {
   /** What to leave out, where it is too long. */
   readonly ways: ReactNode
   /** Where it goes as a link or a file instead. */
-  readonly other: Drawer
+  readonly other: DrawerId
 }
 
 /** A link as a code that the last row can read, or how much is too much for one. */
@@ -63,7 +63,7 @@ function whyNot(made: Made, address: string): string {
 
 interface NoCodeProps {
   readonly why: string
-  readonly other: Drawer
+  readonly other: DrawerId
   readonly children: ReactNode
 }
 
@@ -73,7 +73,7 @@ function NoCode({ why, other, children }: NoCodeProps) {
       <div className="mx-auto flex max-h-full w-full max-w-160 flex-col items-start gap-4">
         <p>{why}</p>
         {children}
-        <Button look="outline" onClick={() => leaveCode(other)}>
+        <Button variant="outline" onClick={() => leaveCode(other)}>
           {strings.otherWays()}
         </Button>
       </div>

@@ -2,9 +2,9 @@ import { useEffect, useMemo, useState, type ReactNode } from 'react'
 import type { Lecture } from '../../runtime/lecture/lecture.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { Over } from '../../ui/components/FullPageDialog.tsx'
+import { Modal } from '../../ui/components/FullPageDialog.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
-import { isPart, useLecturePosition } from '../../ui/state/lecture-position.ts'
+import { isLecturePart, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { LectureQrCode } from './LectureQrCode.tsx'
 import { leaveCode, useCoded } from '../share/qr-state.ts'
 import { strings } from './strings.ts'
@@ -28,7 +28,7 @@ export function QrPage() {
   const going = useLecturePosition((now) => now.lecture)
   useEffect(() => work.player.pause(), [work])
   return (
-    <Over
+    <Modal
       aria-label={strings.page()}
       className="qr-page"
       onKeyDown={({ key, currentTarget }) => closingKeys.includes(key) && currentTarget.close()}
@@ -39,10 +39,10 @@ export function QrPage() {
         else currentTarget.focus()
       }}
       // Back to where it was asked for.
-      onClose={() => leaveCode(lecture && !isPart(work) ? 'lecture' : null)}
+      onClose={() => leaveCode(lecture && !isLecturePart(work) ? 'lecture' : null)}
     >
       <Button
-        look="outline"
+        variant="outline"
         className="qr-close"
         aria-label={strings.close()}
         onClick={({ currentTarget }) => currentTarget.closest('dialog')?.close()}
@@ -51,17 +51,19 @@ export function QrPage() {
       </Button>
       {lecture ? (
         <LectureQrCode lecture={lecture}>
-          {isPart(work) && <Other text={strings.showMoment()} lecture={null} />}
+          {isLecturePart(work) && <Other text={strings.showMoment()} lecture={null} />}
         </LectureQrCode>
       ) : (
-        <OfRun work={work}>{going && isPart(work) && <Other text={strings.showLecture()} lecture={going} />}</OfRun>
+        <OfRun work={work}>
+          {going && isLecturePart(work) && <Other text={strings.showLecture()} lecture={going} />}
+        </OfRun>
       )}
-    </Over>
+    </Modal>
   )
 }
 
 const Other = ({ text, lecture }: { text: string; lecture: Lecture | null }) => (
-  <Button look="outline" className="self-start" onClick={() => useCoded.setState({ lecture })}>
+  <Button variant="outline" className="self-start" onClick={() => useCoded.setState({ lecture })}>
     {text}
   </Button>
 )
@@ -124,7 +126,7 @@ function Way({ text, work, about, onChoose }: WayProps) {
   const made = useLink(work)
   if (!made || 'problem' in made || !fits(made.link)) return null
   return (
-    <Button look="outline" onClick={() => onChoose({ work, about })}>
+    <Button variant="outline" onClick={() => onChoose({ work, about })}>
       {text}
     </Button>
   )

@@ -4,7 +4,7 @@ import { linkTo } from '../share/linkTo.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
-import { openPreset, openShared, type Workspace } from '../../ui/state/workspace.ts'
+import { openPreset, openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
 import { addressBytesMax, bytesOf } from './code.ts'
 import { untold, untouched } from './shorter.ts'
 import { fresh } from '../scenario-editor/begin.ts'
@@ -46,7 +46,7 @@ test('a cluster of one’s own goes without any texts', async () => {
   if (!shorter) throw new Error('it has stops')
   const link = await linkTo(shorter)
   expect(bytesOf(link)).toBeLessThan(addressBytesMax / 2)
-  const opened = await openShared(link)
+  const opened = await openSharedLink(link)
   expect(opened.shared?.checksum).toBe(player.run().timeline.checksum())
   expect(opened.player.run().plan).toMatchObject({
     script: player.run().plan.script,

@@ -1,12 +1,13 @@
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Run } from '../../runtime/run.ts'
-import { aloneAt, sourceOf, type Workspace } from '../../ui/state/workspace.ts'
+import { createSingleRunWorkspace, getShownRunSource, type Workspace } from '../../ui/state/workspace.ts'
 import { toAudienceLecture, encodeLecture } from '../../runtime/share-link/lecture-link.ts'
 import { decodeRunLink, encodeRunLink } from '../../runtime/share-link/run-link.ts'
 import type { Lecture, LecturePart } from '../../runtime/lecture/lecture.ts'
 
 /** The scenario that the shown run was made of, at the same moment and with nothing done to it. */
-export const untouched = (work: Workspace): Workspace => aloneAt(work.player.getState().at, work, madeOf(work))
+export const untouched = (work: Workspace): Workspace =>
+  createSingleRunWorkspace(work.player.getState().at, work, madeOf(work))
 
 /**
  * The shown run at the same moment, with everything done in it, and without the stops that were written for it: a scenario of the library
@@ -15,16 +16,16 @@ export const untouched = (work: Workspace): Workspace => aloneAt(work.player.get
 export function untold(work: Workspace): Workspace | undefined {
   const run = work.player.run()
   const { scenario } = run.plan
-  const { origin, isPreset } = sourceOf(work)
+  const { origin, isPreset } = getShownRunSource(work)
   const { title, stops = [] } = isPreset ? madeOf(work).plan.scenario : { title: scenario.title }
   const isTold = JSON.stringify([title, stops]) === JSON.stringify([scenario.title, scenario.stops ?? []])
   if (isTold) return undefined
-  const short = aloneAt(work.player.getState().at, work, run.annotate({ title, stops }))
+  const short = createSingleRunWorkspace(work.player.getState().at, work, run.annotate({ title, stops }))
   return isPreset ? short : { ...short, origin: { ...origin, stops } }
 }
 
 function madeOf(work: Workspace): Run {
-  const { origin, variant } = sourceOf(work)
+  const { origin, variant } = getShownRunSource(work)
   return work.player.run().derive(variant === undefined ? origin : applyVariant(origin, variant))
 }
 

@@ -4,10 +4,10 @@ import { useId, useState } from 'react'
 import type { RunEntry } from '../../runtime/player/run-list.ts'
 import { runText } from './compare/pair.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Icon, Octagon } from '../../ui/components/Icon.tsx'
-import { Panel } from '../../ui/components/Panel.tsx'
+import { Icon, ViolationIcon } from '../../ui/components/Icon.tsx'
+import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { usePlayer, usePlayerState, useView } from '../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { describeFork } from '../../view-model/narration/compare/setup-differences.ts'
 import './runs.css'
 import { strings } from './strings.ts'
@@ -23,7 +23,7 @@ export function RunsPanel() {
   const openDrawer = useUi((ui) => ui.openDrawer)
   const group = useId()
   return (
-    <Panel title={strings.title()} onClose={() => openDrawer(null)}>
+    <DrawerPanel title={strings.title()} onClose={() => openDrawer(null)}>
       <fieldset className="min-w-0">
         <legend className="sr-only">{strings.shown()}</legend>
         <ul>
@@ -34,7 +34,7 @@ export function RunsPanel() {
       </fieldset>
       {runs.length === 1 && <p className="mt-4 text-14 text-muted">{strings.onlyOne()}</p>}
       <Pruned />
-    </Panel>
+    </DrawerPanel>
   )
 }
 
@@ -141,7 +141,7 @@ function Leaf({ entry, index, group }: LeafProps) {
         <NameField
           label={strings.nameOf({ id })}
           name={name}
-          onDone={(text) => {
+          onSubmit={(text) => {
             setRenaming(false)
             if (text !== name) renameRun(player, index, text)
           }}
@@ -150,7 +150,7 @@ function Leaf({ entry, index, group }: LeafProps) {
       )}
       <div className="leaf-acts">
         <Button
-          look="link"
+          variant="link"
           className="text-14"
           aria-label={strings.renameRun({ id })}
           onClick={() => setRenaming(true)}
@@ -159,7 +159,7 @@ function Leaf({ entry, index, group }: LeafProps) {
         </Button>
         {!isShown && (
           <Button
-            look="link"
+            variant="link"
             className="text-14"
             aria-label={strings.compareRun({ id })}
             aria-pressed={isCompared}
@@ -170,7 +170,7 @@ function Leaf({ entry, index, group }: LeafProps) {
         )}
         {!isLast && (
           <Button
-            look="link"
+            variant="link"
             className="text-14"
             aria-label={strings.pruneRun({ id })}
             onClick={() => pruneRun(player, index)}
@@ -185,7 +185,7 @@ function Leaf({ entry, index, group }: LeafProps) {
 
 /** As far as it was shown. */
 function BrokenSoFar({ index }: { index: number }) {
-  const broken = useView((player) => {
+  const broken = usePlayerSelector((player) => {
     const entry = player.getState().runs[index]
     return entry && entry.frontier.step > 0 ? brokenIn(entry.frontier, entry.run) : undefined
   })
@@ -202,7 +202,7 @@ function BrokenSoFar({ index }: { index: number }) {
   }
   return (
     <span className="flex items-center gap-1.5 text-14 font-semibold">
-      <Octagon size={16} />
+      <ViolationIcon size={16} />
       {strings.broken({ count: broken })}
     </span>
   )

@@ -1,9 +1,9 @@
 import { useEffect, useState, type ReactNode } from 'react'
 import { translate } from '../../lib/i18n.ts'
-import { ChooseFile } from '../../ui/components/ChooseFile.tsx'
+import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { InlineForm } from '../../ui/components/InlineForm.tsx'
-import { Panel } from '../../ui/components/Panel.tsx'
+import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, useWorkspace, usePlayerState } from '../../ui/state/usePlayer.ts'
@@ -15,8 +15,8 @@ import { useSaved } from './state.ts'
 import { Unreadable } from './Unreadable.tsx'
 import { strings } from './strings.ts'
 import { NameField } from '../../ui/components/NameField.tsx'
-import { titleOf } from '../../ui/state/run-title.ts'
-import type { NamedRef, Workspace } from '../../ui/state/workspace.ts'
+import { getWorkspaceTitle } from '../../ui/state/workspace-helpers.ts'
+import type { NamedSaveRef, Workspace } from '../../ui/state/workspace.ts'
 import { agoText, stateText } from './relative-time.ts'
 import { isOwn, isUnsaved } from './unsaved.ts'
 
@@ -33,7 +33,7 @@ export function SavedPanel() {
     return () => removeEventListener('focus', onFocus)
   }, [])
   return (
-    <Panel title={strings.title()} onClose={() => openDrawer(null)}>
+    <DrawerPanel title={strings.title()} onClose={() => openDrawer(null)}>
       <Section title={strings.thisWork()}>
         <SaveForm />
       </Section>
@@ -49,12 +49,12 @@ export function SavedPanel() {
       <Left />
       <Section title={strings.fromFile()}>
         <p className="mb-2 text-14 text-muted">{strings.whichFiles()}</p>
-        <ChooseFile look="outline" label={strings.workFile()}>
+        <FilePickerButton variant="outline" label={strings.workFile()}>
           {strings.chooseFile()}
-        </ChooseFile>
+        </FilePickerButton>
       </Section>
       <p className="text-14 text-muted">{strings.whereItIs()}</p>
-    </Panel>
+    </DrawerPanel>
   )
 }
 
@@ -87,7 +87,7 @@ const Row = ({ work, isPresent = false, children, acts }: RowProps) => (
     <p className="text-14 text-muted">{stateText(work)}</p>
     <div className="-ms-1 flex flex-wrap gap-x-3">
       {acts.map(({ label, text, go }) => (
-        <Button key={label} look="link" className="text-14" aria-label={label} onClick={go}>
+        <Button key={label} variant="link" className="text-14" aria-label={label} onClick={go}>
           {text}
         </Button>
       ))}
@@ -100,7 +100,7 @@ function useOpen(): (load: () => Promise<Workspace>) => void {
   const opener = useOpener()
   return (load) => {
     useUi.getState().openDrawer(null)
-    void opener.work(load)
+    void opener.workspace(load)
   }
 }
 
@@ -137,7 +137,7 @@ function NamedRow({ named }: { named: Named }) {
         <NameField
           label={strings.nameOf({ name })}
           name={name}
-          onDone={(text) => {
+          onSubmit={(text) => {
             setRenaming(false)
             if (text !== '' && text !== name) void rename(named, text)
           }}
@@ -156,25 +156,25 @@ function SaveForm() {
   const work = useWorkspace()
   const present = useSaved((saved) => saved.present)
   usePlayerState()
-  const suggested = present?.name ?? work.kept?.name ?? translate(titleOf(work))
+  const suggested = present?.name ?? work.saved?.name ?? translate(getWorkspaceTitle(work))
   return (
     <>
       <p className="mb-3 text-14">{standing(work, present)}</p>
       <InlineForm
         key={suggested}
         label={strings.nameIt()}
-        button={strings.save()}
-        name={suggested}
-        onDone={(name) => void save(work, name)}
+        submitLabel={strings.save()}
+        defaultValue={suggested}
+        onSubmit={(name) => void save(work, name)}
       />
-      <Button look="link" className="mt-1 text-14" onClick={() => exportWork(work)}>
+      <Button variant="link" className="mt-1 text-14" onClick={() => exportWork(work)}>
         {strings.saveAsFile()}
       </Button>
     </>
   )
 }
 
-function standing(work: Workspace, present: NamedRef | null): string {
+function standing(work: Workspace, present: NamedSaveRef | null): string {
   if (!present) return isOwn(work) ? strings.notNamed() : strings.untouched()
   const { name, savedAt } = present
   const ago = agoText(savedAt, Date.now())

@@ -1,4 +1,4 @@
-import { saveFile } from '../../ui/browser/download.ts'
+import { downloadText } from '../../ui/browser/download.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { type Table, workspaceDb as shelf } from './database.ts'
@@ -34,12 +34,12 @@ export function Unreadable({ table, records, refresh }: UnreadableProps) {
       <p>{strings.unreadable({ count })}</p>
       <div className="-ms-1 flex flex-wrap gap-x-3">
         <Button
-          look="link"
-          onClick={() => saveFile(`faultline-${table}.json`, JSON.stringify(records, null, 2), 'application/json')}
+          variant="link"
+          onClick={() => downloadText(`faultline-${table}.json`, JSON.stringify(records, null, 2), 'application/json')}
         >
           {strings.file()}
         </Button>
-        <Button look="link" aria-label={strings.removeUnreadable({ count })} onClick={() => void remove()}>
+        <Button variant="link" aria-label={strings.removeUnreadable({ count })} onClick={() => void remove()}>
           {strings.remove()}
         </Button>
       </div>

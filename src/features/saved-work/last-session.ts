@@ -1,7 +1,7 @@
 import { isRecord } from '../../core/engine/errors.ts'
-import { fromJson, webStorageItem } from '../../ui/browser/web-storage.ts'
+import { tryParseJson, webStorageItem } from '../../ui/browser/web-storage.ts'
 import { useUi, type Theme } from '../../ui/state/ui-store.ts'
-import { themeOf } from '../../ui/state/theme.ts'
+import { parseThemeParam } from '../../ui/state/theme.ts'
 
 /** What this tab remembers across a reload. Where nothing can be kept, the address is what a reload goes by. */
 const left = webStorageItem('sessionStorage', 'faultline')
@@ -29,7 +29,7 @@ const given = webStorageItem('sessionStorage', 'faultline.given')
 export function keepGiven(going: unknown): void {
   const { theme } = useUi.getState()
   // The page may then show what it opens on at once.
-  const isUsual = going === undefined && theme === themeOf('')
+  const isUsual = going === undefined && theme === parseThemeParam('')
   given.write(isUsual ? undefined : JSON.stringify({ theme, going }))
 }
 
@@ -40,6 +40,6 @@ export function givenBefore(): Given | undefined {
   if (navigation?.type === 'navigate' && history.state === null) return undefined
   // A speaker's window and a page within another one share what the tab keeps, and are something else.
   if (/[?&](?:speaker|embed)=/.test(location.search)) return undefined
-  const kept = fromJson(given.read())
-  return isRecord(kept) ? { theme: themeOf(`theme=${String(kept['theme'])}`), going: kept['going'] } : undefined
+  const kept = tryParseJson(given.read())
+  return isRecord(kept) ? { theme: parseThemeParam(`theme=${String(kept['theme'])}`), going: kept['going'] } : undefined
 }

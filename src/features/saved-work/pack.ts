@@ -7,7 +7,7 @@ import { createShareLink } from '../../runtime/share-link/share-run.ts'
 import type { RunEntry, RunSource } from '../../runtime/player/run-list.ts'
 import type { Run } from '../../runtime/run.ts'
 import { toLinkMoment } from '../../ui/state/link-moment.ts'
-import { inTurns } from '../../ui/state/time-slicing.ts'
+import { runTimeSliced } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import type { Origin, SavedRun, WorkFile } from './file.ts'
 import { ignoreScenarioError } from '../../core/engine/errors.ts'
@@ -28,7 +28,7 @@ export function packWork(work: Workspace): WorkFile {
 /** The same, where a program may take turns to come to the checksums of its runs. */
 export async function packInTurns(work: Workspace): Promise<WorkFile> {
   let file: WorkFile | undefined
-  await inTurns(() => (file = packWork(work)) !== undefined)
+  await runTimeSliced(() => (file = packWork(work)) !== undefined)
   return file as WorkFile
 }
 

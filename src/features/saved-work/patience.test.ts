@@ -8,9 +8,9 @@ import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
 import { Run } from '../../runtime/run.ts'
 import { readWork } from './file.ts'
 import { openText, openWork } from './unpack.ts'
-import { openPreset, openShared } from '../../ui/state/workspace.ts'
-import { isStopped } from '../../ui/state/long-task.ts'
-import { playThrough } from '../../ui/state/time-slicing.ts'
+import { openPreset, openSharedLink } from '../../ui/state/workspace.ts'
+import { isAbortError } from '../../ui/state/long-task.ts'
+import { recordRunWithProgress } from '../../ui/state/time-slicing.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { extendedBudget, defaultBudget, getStepLimit } from '../../core/engine/budget.ts'
 import { packWork } from './pack.ts'
@@ -38,7 +38,7 @@ const refusal = (open: Promise<unknown>): Promise<string> =>
 describe('endless', () => {
   test('a link to a moment years later', async () => {
     const document = { edits: { endMs: YEARS_MS }, moment: { at: YEARS_MS * 1000 } }
-    expect(await refusal(openShared(link(document)))).toMatch(
+    expect(await refusal(openSharedLink(link(document)))).toMatch(
       /^LinkError: The link holds a run that this program cannot play\. At endMs it has 1000000000000, and more than 100000 steps until then; expected a run that is over sooner\./,
     )
   })
@@ -53,7 +53,7 @@ describe('endless', () => {
   const budget = { ...defaultBudget, maxSteps: 5000 }
   const played = async (change: Partial<Scenario>) => {
     const protocol = await loadProtocol('primary-backup')
-    const play = async () => playThrough(Run.create({ ...bare, ...change }, protocol, undefined, budget))
+    const play = async () => recordRunWithProgress(Run.create({ ...bare, ...change }, protocol, undefined, budget))
     return refusal(play())
   }
 
@@ -118,35 +118,37 @@ test('a link to a long run is opened on a machine a hundred times as slow, in tu
   let now = 0
   vi.spyOn(performance, 'now').mockImplementation(() => (now += 100))
   const seen: number[] = []
-  const stop = useUi.subscribe(({ waiting }) => waiting?.share !== undefined && seen.push(waiting.share))
-  const { player } = await openShared(link({ edits: { endMs: 60_000 } }))
+  const stop = useUi.subscribe(
+    ({ longTask: waiting }) => waiting?.progress !== undefined && seen.push(waiting.progress),
+  )
+  const { player } = await openSharedLink(link({ edits: { endMs: 60_000 } }))
   stop()
   vi.restoreAllMocks()
   expect(player.run().plan.endsAt).toBe(60_000_000)
   expect(seen.length).toBeGreaterThan(20)
   expect(seen).toEqual(seen.toSorted((a, b) => a - b))
-  expect(useUi.getState().waiting).toBeNull()
+  expect(useUi.getState().longTask).toBeNull()
 })
 
 test('whoever stops it, or opens something else, waits no longer', async () => {
   const endless = link({ edits: { endMs: YEARS_MS } })
-  const stopped = openShared(endless)
-  const stop = useUi.subscribe(({ waiting }) => waiting?.share && waiting.stop())
-  await expect(stopped).rejects.toSatisfy(isStopped)
+  const stopped = openSharedLink(endless)
+  const stop = useUi.subscribe(({ longTask: waiting }) => waiting?.progress && waiting.cancel())
+  await expect(stopped).rejects.toSatisfy(isAbortError)
   stop()
-  const left = openShared(endless)
-  await vi.waitFor(() => expect(useUi.getState().waiting).not.toBeNull())
-  await Promise.all([expect(left).rejects.toSatisfy(isStopped), openShared(link({}))])
+  const left = openSharedLink(endless)
+  await vi.waitFor(() => expect(useUi.getState().longTask).not.toBeNull())
+  await Promise.all([expect(left).rejects.toSatisfy(isAbortError), openSharedLink(link({}))])
 })
 
 test('a moment after the end of a run is its end', async () => {
-  const { player } = await openShared(link({ moment: { at: YEARS_MS * 1000 } }))
+  const { player } = await openSharedLink(link({ moment: { at: YEARS_MS * 1000 } }))
   expect(player.getState().at).toBe(player.run().plan.endsAt)
 })
 
 test('a run is recorded to its end, so that no jump in it plays for long, and its characters are those that it has anyway', async () => {
   const played = Run.create(bare, await loadProtocol('primary-backup'))
-  await playThrough(played)
+  await recordRunWithProgress(played)
   expect(played.timeline.advanceStep()).toBeUndefined()
   const checksum = played.timeline.checksum()
   expect(checksum).toBe(Run.create(bare, await loadProtocol('primary-backup')).timeline.checksum())

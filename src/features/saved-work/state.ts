@@ -1,10 +1,10 @@
 import { create } from 'zustand'
-import type { NamedRef } from '../../ui/state/workspace.ts'
+import type { NamedSaveRef } from '../../ui/state/workspace.ts'
 import type { Named, Slot } from './records.ts'
 
 interface SavedState {
   /** What the open work was saved as last. */
-  readonly present: NamedRef | null
+  readonly present: NamedSaveRef | null
   readonly named: readonly Named[]
   /** Of tabs that are gone. */
   readonly left: readonly Slot[]

@@ -20,5 +20,5 @@ export function tellTrouble(error: unknown, isAsked: boolean): void {
   const text = describeStorageError(error)
   if (told.has(text) && !isAsked) return
   told.add(text)
-  useUi.getState().notify({ text, actions: [] })
+  useUi.getState().setNotice({ text, actions: [] })
 }

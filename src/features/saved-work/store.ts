@@ -1,7 +1,7 @@
 import { isRecord } from '../../core/engine/errors.ts'
 import { translate } from '../../lib/i18n.ts'
-import { titleOf } from '../../ui/state/run-title.ts'
-import { saveFile, fileNameOf } from '../../ui/browser/download.ts'
+import { getWorkspaceTitle } from '../../ui/state/workspace-helpers.ts'
+import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { packInTurns, packWork } from './pack.ts'
@@ -12,7 +12,7 @@ import { tellTrouble } from './storage-errors.ts'
 import { markKept } from './unsaved.ts'
 import { strings } from './strings.ts'
 import { workspaceDb as shelf, type WorkspaceDb } from './database.ts'
-import { patiently } from '../../ui/state/time-slicing.ts'
+import { runInterruptibly } from '../../ui/state/time-slicing.ts'
 
 /** What people do with saved work. Whatever the browser refuses is told in words, and nothing has changed then. */
 
@@ -42,7 +42,7 @@ export const save = (work: Workspace, name: string): Promise<void> =>
     const { runs } = work.player.getState()
     const { present } = saved()
     const before = present?.name === name ? present : undefined
-    const title = titleOf(work)
+    const title = getWorkspaceTitle(work)
     const done = await saveNamed(
       shelf,
       { name, title, runs: runs.length, savedAt: Date.now(), work: await packInTurns(work) },
@@ -91,13 +91,13 @@ export const removeLeft = (slot: Slot): Promise<void> =>
 /** What cannot be read is handed out as it is. */
 function exportAs(name: string, work: unknown): void {
   const file = isRecord(work) ? { faultline: work['faultline'], name, ...work } : work
-  saveFile(fileNameOf(name), JSON.stringify(file, null, 2), 'application/json')
+  downloadText(toSafeFileName(name), JSON.stringify(file, null, 2), 'application/json')
 }
 
 export const exportNamed = ({ name, work }: Named): void => exportAs(name, work)
 
 export const exportWork = (work: Workspace): void =>
-  patiently(() => exportAs(saved().present?.name ?? translate(titleOf(work)), packWork(work)))
+  runInterruptibly(() => exportAs(saved().present?.name ?? translate(getWorkspaceTitle(work)), packWork(work)))
 
 /**
  * Saves under a name. `before`: what is to be replaced, as it was when this tab saved or opened it. Where another tab has saved it

@@ -13,7 +13,7 @@ import { createPlayer } from '../../runtime/player/player.ts'
 import { simulateToStep } from '../../runtime/player/session.ts'
 import { assertKnownCheckIds } from '../../runtime/verdicts.ts'
 import { translate } from '../../lib/i18n.ts'
-import { forEachWithProgress, createRun, playThrough } from '../../ui/state/time-slicing.ts'
+import { forEachWithProgress, createRun, recordRunWithProgress } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { FileError } from './error.ts'
 import { asFileError, readText, type Origin, type SavedRun, type WorkFile, answersIn, readWork } from './file.ts'
@@ -24,7 +24,7 @@ import { slotsIn, type Named, type Slot } from './records.ts'
 import { workspaceDb as shelf } from './database.ts'
 import { defaultBudget, extendedBudget } from '../../core/engine/budget.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { type Task } from '../../ui/state/long-task.ts'
+import { type LongTaskContext } from '../../ui/state/long-task.ts'
 import { type Run } from '../../runtime/run.ts'
 
 /** A work or a scenario file. All or nothing: throws a `FileError` that names the place and what to do. */
@@ -34,13 +34,13 @@ export async function openText(content: string, file: string): Promise<Workspace
     const work = await openWork(read, file)
     // It has a file of its own.
     markKept(work)
-    return { ...work, ...(read.name !== undefined && { kept: { name: read.name } }) }
+    return { ...work, ...(read.name !== undefined && { saved: { name: read.name } }) }
   }
   return at(file, '', async () => {
     const protocol = await loadProtocolFor(read)
     assertKnownCheckIds(read, protocol)
     const run = createRun(read, protocol, withoutStops(read))
-    await playThrough(run)
+    await recordRunWithProgress(run)
     const player = createPlayer({ run, at: 0 })
     return { origin: read, isPreset: false, protocol, player }
   })
@@ -86,7 +86,13 @@ const kindsBefore: Readonly<Record<string, RunKind>> = {
 }
 
 /** `own`: the protocol of what it was made of, unless it says that it has another source. */
-async function entryOf(saved: SavedRun, place: number, own: Protocol, task: Task, isOwn: boolean): Promise<RunEntry> {
+async function entryOf(
+  saved: SavedRun,
+  place: number,
+  own: Protocol,
+  task: LongTaskContext,
+  isOwn: boolean,
+): Promise<RunEntry> {
   const {
     variant,
     source,
@@ -104,7 +110,7 @@ async function entryOf(saved: SavedRun, place: number, own: Protocol, task: Task
   const protocol = await loadProtocolFor(scenario)
   if (protocol.id !== id) throw new ScenarioError('plays.protocol', `"${protocol.id}"`, formatChoices([id]))
   const run = createRun(scenario, protocol, words, isOwn ? extendedBudget : defaultBudget)
-  await playThrough(run, task).catch((error: unknown) => {
+  await recordRunWithProgress(run, task).catch((error: unknown) => {
     if (!isOwn || !(error instanceof LimitExceededError)) throw error
   })
   return {
@@ -150,7 +156,7 @@ async function at<Result>(file: string, place: string, open: () => Promise<Resul
 export async function openNamed({ id, name, savedAt, work: json }: Named): Promise<Workspace> {
   const work = await openWork(readWork(json, name), name, true)
   markKept(work)
-  return { ...work, kept: { named: { id, name, savedAt } } }
+  return { ...work, saved: { named: { id, name, savedAt } } }
 }
 
 /** Goes on in the same slot. Throws a `FileError`. */
@@ -161,7 +167,7 @@ export async function openSlot(slot: Slot): Promise<Workspace> {
   if (isUnsaved) markKept(work, [])
   else markKept(work)
   goOnWriting(work.player, drafts)
-  return { ...work, hasSentWords, kept: { slot: id, ...(named && { named }) } }
+  return { ...work, hasCustomText: hasSentWords, saved: { slot: id, ...(named && { named }) } }
 }
 
 /** What this tab showed before it was reloaded; undefined where nothing of it is to be had. Throws a `FileError`. */

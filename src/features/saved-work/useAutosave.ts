@@ -9,8 +9,8 @@ import { leftIn, liveSlots, pruneSlots, claim } from './autosave-slots.ts'
 import { strings } from './strings.ts'
 import { workspaceDb as shelf } from './database.ts'
 import { isWriting, writtenIn } from '../stop-editor/store.ts'
-import { titleOf } from '../../ui/state/run-title.ts'
-import { playOut } from '../../ui/state/time-slicing.ts'
+import { getWorkspaceTitle } from '../../ui/state/workspace-helpers.ts'
+import { computeRunChecksum } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { rememberLeft } from './last-session.ts'
 import { useSaved } from './state.ts'
@@ -26,12 +26,12 @@ export function useAutosave(): void {
   const offer = useStableCallback((text: string, label: string, slot: Slot, isOneOfMany: boolean) => {
     const open = async () => {
       const { openSlot } = await import('./unpack.ts')
-      await opener.work(() => openSlot(slot))
+      await opener.workspace(() => openSlot(slot))
     }
-    const seeAll = { label: strings.seeAll(), go: () => useUi.getState().openDrawer('saved') }
+    const seeAll = { label: strings.seeAll(), onClick: () => useUi.getState().openDrawer('saved') }
     offered.current = {
       text,
-      actions: [{ label, go: () => void open() }, ...(isOneOfMany ? [seeAll] : [])],
+      actions: [{ label, onClick: () => void open() }, ...(isOneOfMany ? [seeAll] : [])],
     }
     whenFree(offered.current)
   })
@@ -40,7 +40,7 @@ export function useAutosave(): void {
     const { player } = work
     const [run, { at }] = [player.run(), player.getState()]
     return player.subscribe(() => {
-      const { notice, notify } = useUi.getState()
+      const { notice, setNotice: notify } = useUi.getState()
       const isOn = player.getState().at !== at || player.run() !== run
       if (notice && notice === offered.current && isOn) notify(null)
     })
@@ -51,7 +51,7 @@ export function useAutosave(): void {
     }
     return keepWork(work, onLeft)
   }, [work, offer])
-  const isFresh = useRef(work.kept === undefined)
+  const isFresh = useRef(work.saved === undefined)
   useEffect(() => {
     const offerLast = async () => {
       const [slot, ...others] = await leftByOthers()
@@ -72,7 +72,7 @@ type Notice = NonNullable<ReturnType<typeof useUi.getState>['notice']>
 
 /** There is one notice at a time, and whatever is said already goes before. */
 function whenFree(notice: Notice): void {
-  if (!useUi.getState().notice) return useUi.getState().notify(notice)
+  if (!useUi.getState().notice) return useUi.getState().setNotice(notice)
   const stop = useUi.subscribe(({ notice: other }) => {
     if (other) return
     stop()
@@ -105,7 +105,7 @@ const packing = () =>
  * to. Stopped, because other work takes its place, it says what was left that would be missed.
  */
 function keepWork(work: Workspace, onLeft: (slot: Slot) => void): () => void {
-  const { player, kept } = work
+  const { player, saved: kept } = work
   const life = new AbortController()
   const listening = new AbortController()
   let named = kept?.named ?? null
@@ -127,13 +127,13 @@ function keepWork(work: Workspace, onLeft: (slot: Slot) => void): () => void {
     const packed = await packInTurns(work)
     const record = {
       id,
-      title: titleOf(work),
+      title: getWorkspaceTitle(work),
       runs: player.getState().runs.length,
       savedAt: Date.now(),
       isUnsaved: isUnsaved(work) || isWriting(player),
       isOffered: false,
       drafts: [...writtenIn(player)],
-      hasSentWords: work.hasSentWords ?? false,
+      hasSentWords: work.hasCustomText ?? false,
       ...(named && { named }),
       work: withAnswers(packed, work),
     }
@@ -160,7 +160,7 @@ function keepWork(work: Workspace, onLeft: (slot: Slot) => void): () => void {
   /** What is kept has the checksum of the run: a long one would hold up the page. */
   async function writeWhole(): Promise<void> {
     // A run that exceeds its budget is saved without a checksum.
-    if (isWorthIt()) await playOut(player.run().timeline).catch(() => undefined)
+    if (isWorthIt()) await computeRunChecksum(player.run().timeline).catch(() => undefined)
     await tryToWrite()
   }
 

@@ -79,7 +79,7 @@ function Tools({ onClose }: { onClose: () => void }) {
       <Button aria-label={strings.redo()} disabled={!canRedo} onClick={goForward}>
         <Icon name="redo" />
       </Button>
-      <Button look="filled" className="mx-1 text-14" onClick={() => void runIt(opener)}>
+      <Button variant="filled" className="mx-1 text-14" onClick={() => void runIt(opener)}>
         <span className="hidden tablet:block">
           <Icon name="play" size={18} />
         </span>
@@ -147,7 +147,7 @@ function AsText({ draft: { scenario, protocol, text, problem } }: { draft: Draft
       {problem && (
         <p className="flex flex-wrap items-center gap-x-3 text-14">
           {strings.boardShows()}
-          <Button look="outline" className="text-14" onClick={writeAnew}>
+          <Button variant="outline" className="text-14" onClick={writeAnew}>
             {strings.writeAnew()}
           </Button>
         </p>

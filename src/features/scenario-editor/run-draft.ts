@@ -1,13 +1,13 @@
 import { markKept } from '../saved-work/unsaved.ts'
-import type { Opener, Workspace } from '../../ui/state/workspace.ts'
-import { isStopped } from '../../ui/state/long-task.ts'
+import type { WorkspaceOpener, Workspace } from '../../ui/state/workspace.ts'
+import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { fold } from '../../ui/components/Collapsible.tsx'
+import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
 import { wordsFor, useDraft, type Draft, begin } from './draft.ts'
 import { done, refuse, useBuilding } from './state.ts'
 import { strings } from './strings.ts'
-import { workOf } from '../../ui/state/custom-workspace.ts'
+import { createCustomWorkspace } from '../../ui/state/custom-workspace.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { readText } from './text/read.ts'
 
@@ -17,7 +17,7 @@ const played = new WeakSet<Scenario>()
 export const wasRun = ({ scenario }: Draft): boolean => played.has(scenario)
 
 /** The draft as a piece of work of its own, which plays at once. What cannot run is told with its place, and all stays as it is. */
-export async function runIt(opener: Opener): Promise<void> {
+export async function runIt(opener: WorkspaceOpener): Promise<void> {
   await reading
   const { present } = useDraft.getState()
   if (!present) return
@@ -28,9 +28,9 @@ export async function runIt(opener: Opener): Promise<void> {
   }
   let work: Workspace
   try {
-    work = await workOf(present.scenario, present.protocol)
+    work = await createCustomWorkspace(present.scenario, present.protocol)
   } catch (error) {
-    if (!isStopped(error)) refuse(wordsFor(error))
+    if (!isAbortError(error)) refuse(wordsFor(error))
     return
   }
   // As long as nothing is done to it, the draft has it all.
@@ -41,8 +41,8 @@ export async function runIt(opener: Opener): Promise<void> {
   useUi.getState().openDrawer(null)
   // Whoever has built a cluster goes on with what happens in it.
   useUi.getState().openTab('script')
-  fold('stops', true)
-  await opener.work(() => Promise.resolve(work))
+  setCollapsibleOpen('stops', true)
+  await opener.workspace(() => Promise.resolve(work))
 }
 
 /** The draft as text. What is typed is kept as it is; as soon as it is a scenario that can run, that is the draft. */

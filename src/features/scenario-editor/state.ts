@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { NodeId } from '../../core/engine/protocol.ts'
-import { useUi, type Anchor } from '../../ui/state/ui-store.ts'
+import { useUi, type MenuAnchor } from '../../ui/state/ui-store.ts'
 import type { At } from './edits/listed.ts'
 
 /** What there is to point at: a node, a link, or a place where there is nothing. */
@@ -12,7 +12,7 @@ export type Pointed =
 interface Building {
   readonly tab: 'hand' | 'text'
   readonly selected: NodeId | null
-  readonly menu: { readonly place: Pointed; readonly anchor: Anchor; readonly isLinking: boolean } | null
+  readonly menu: { readonly place: Pointed; readonly anchor: MenuAnchor; readonly isLinking: boolean } | null
   /** What was just done, for those who do not see it. */
   readonly said: string
 }
@@ -26,7 +26,7 @@ export const useBuilding = create<Building>()(() => ({
 }))
 
 /** Why something cannot be done; it stays until it is read, or something else is done. */
-export const refuse = (text: string): void => useUi.getState().notify({ text, actions: [] })
+export const refuse = (text: string): void => useUi.getState().setNotice({ text, actions: [] })
 
 export function done(said = ''): void {
   useBuilding.setState({ said, menu: null })

@@ -13,7 +13,7 @@ export function DownloadOffline() {
   return (
     <Section title={strings.takeAlong()}>
       <p className="mb-2 text-14">{strings.takeAlongWhy()}</p>
-      <Button look="outline" onClick={() => void save()}>
+      <Button variant="outline" onClick={() => void save()}>
         {strings.saveFile()}
       </Button>
     </Section>

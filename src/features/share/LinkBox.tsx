@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { MAX_CONVENIENT_LINK_LENGTH } from '../../runtime/share-link/share-run.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { toClipboard } from '../../ui/browser/clipboard.ts'
+import { copyToClipboard } from '../../ui/browser/clipboard.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { LinkReachability } from './LinkReachability.tsx'
 import { addressOf } from './site.ts'
@@ -39,7 +39,7 @@ interface CopyBoxProps {
 /** A text to take along. */
 export function CopyBox({ label, text, says: { copy, copied, notCopied }, children }: CopyBoxProps) {
   const showToast = useUi((ui) => ui.showToast)
-  const take = async () => showToast({ text: (await toClipboard(text)) ? copied() : notCopied() })
+  const take = async () => showToast({ text: (await copyToClipboard(text)) ? copied() : notCopied() })
   return (
     <>
       <textarea
@@ -53,7 +53,7 @@ export function CopyBox({ label, text, says: { copy, copied, notCopied }, childr
       />
       <div className="mt-1 flex flex-wrap items-center justify-between gap-2">
         {children}
-        <Button look="filled" onClick={() => void take()}>
+        <Button variant="filled" onClick={() => void take()}>
           <Icon name="copy" size={18} /> {copy()}
         </Button>
       </div>

@@ -29,7 +29,7 @@ export function LinkReachability({ title, make }: ReachProps) {
       {wholePage !== undefined && (
         <>
           <p className="mt-1">{strings.pageInstead()}</p>
-          <Button look="outline" className="my-2" onClick={() => void save()}>
+          <Button variant="outline" className="my-2" onClick={() => void save()}>
             <Icon name="outside" size={16} /> {strings.savePage()}
           </Button>
         </>

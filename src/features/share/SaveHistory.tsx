@@ -7,9 +7,9 @@ import { formatShiVizLog } from '../../view-model/scene/shiviz-export.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
-import { saveFile } from '../../ui/browser/download.ts'
+import { downloadText } from '../../ui/browser/download.ts'
 import { strings } from './strings.ts'
-import { patiently } from '../../ui/state/time-slicing.ts'
+import { runInterruptibly } from '../../ui/state/time-slicing.ts'
 
 interface Format {
   readonly title: () => string
@@ -51,9 +51,9 @@ export function SaveHistory() {
   const save = ({ write, ending, type }: Format) => {
     // Another run, played to its end: the shown one stays where it is.
     const run = player.run().derive(player.run().plan.scenario)
-    patiently(() => {
+    runInterruptibly(() => {
       run.timeline.advanceTo(run.plan.endsAt)
-      saveFile(`${run.plan.scenario.id.toLowerCase()}-${ending}`, write(run), type)
+      downloadText(`${run.plan.scenario.id.toLowerCase()}-${ending}`, write(run), type)
     })
   }
   return (
@@ -66,7 +66,7 @@ export function SaveHistory() {
               <span className="text-muted">{format.purpose()}</span>
             </span>
             <Button
-              look="link"
+              variant="link"
               className="text-14"
               aria-label={strings.saveFormat({ format: format.title() })}
               onClick={() => save(format)}

@@ -3,14 +3,14 @@ import { formatTime } from '../../view-model/scene/display-names.ts'
 import { translate } from '../../lib/i18n.ts'
 import { EmbedThis } from './embed/EmbedThis.tsx'
 import { Button } from '../../ui/components/Button.tsx'
-import { lazily } from '../../ui/components/lazy-component.tsx'
+import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { InlineForm } from '../../ui/components/InlineForm.tsx'
-import { Panel } from '../../ui/components/Panel.tsx'
+import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { DownloadOffline } from './DownloadOffline.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { isPart, useLecturePosition } from '../../ui/state/lecture-position.ts'
+import { isLecturePart, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { LinkBox } from './LinkBox.tsx'
 import { SaveHistory } from './SaveHistory.tsx'
 import { saveScenario } from './saveScenario.ts'
@@ -20,7 +20,7 @@ import type { Lecture } from '../../runtime/lecture/lecture.ts'
 import { showCode } from './qr-state.ts'
 import { peekChecksum } from './linkTo.ts'
 
-const Pictures = lazily(() => import('./media/Pictures.tsx'), 'Pictures')
+const Pictures = lazyComponent(() => import('./media/Pictures.tsx'), 'Pictures')
 
 /** The present moment as a link, or as a file, and the way back in. */
 export function Share() {
@@ -32,8 +32,8 @@ export function Share() {
   const made = useLink(work)
 
   return (
-    <Panel title={strings.share()} onClose={() => close(null)}>
-      {lecture && isPart(work) && <WholeLecture lecture={lecture} />}
+    <DrawerPanel title={strings.share()} onClose={() => close(null)}>
+      {lecture && isLecturePart(work) && <WholeLecture lecture={lecture} />}
       <Section title={strings.pausedAt({ time: formatTime(at, plan) })}>
         {made && 'link' in made && <LinkBox link={made.link} title={translate(plan.scenario.title)} />}
         {made && 'problem' in made && <p className="text-14">{made.problem}</p>}
@@ -44,10 +44,10 @@ export function Share() {
           </output>
         </p>
         <div className="mt-4 flex flex-col items-start gap-2">
-          <Button look="outline" onClick={() => showCode(null)}>
+          <Button variant="outline" onClick={() => showCode(null)}>
             {strings.showCode()}
           </Button>
-          <Button look="link" className="text-14" onClick={() => saveScenario(work)}>
+          <Button variant="link" className="text-14" onClick={() => saveScenario(work)}>
             {strings.saveRun()}
           </Button>
         </div>
@@ -55,7 +55,7 @@ export function Share() {
       {made && 'link' in made && <EmbedThis link={made.link} />}
       <Section title={strings.allRuns()}>
         <p className="mb-2 text-14 text-muted">{strings.whatIsSaved()}</p>
-        <Button look="outline" onClick={() => close('saved')}>
+        <Button variant="outline" onClick={() => close('saved')}>
           {strings.openSaved()}
         </Button>
       </Section>
@@ -63,7 +63,7 @@ export function Share() {
       <SaveHistory />
       <OpenLink />
       <DownloadOffline />
-    </Panel>
+    </DrawerPanel>
   )
 }
 
@@ -73,9 +73,9 @@ function OpenLink() {
     <Section title={strings.openLink()}>
       <InlineForm
         label={strings.linkToOpen()}
-        button={strings.open()}
-        example={strings.linkExample()}
-        onDone={(link) => void opener.link(link)}
+        submitLabel={strings.open()}
+        urlPlaceholder={strings.linkExample()}
+        onSubmit={(link) => void opener.link(link)}
       />
     </Section>
   )
@@ -91,7 +91,7 @@ function WholeLecture({ lecture }: { lecture: Lecture }) {
       ) : (
         <p className="text-14">{made.problem}</p>
       )}
-      <Button look="outline" className="mt-4" onClick={() => showCode(lecture)}>
+      <Button variant="outline" className="mt-4" onClick={() => showCode(lecture)}>
         {strings.showCode()}
       </Button>
     </Section>

@@ -7,24 +7,24 @@ import { FileError } from '../saved-work/error.ts'
 import { packWork } from '../saved-work/pack.ts'
 import { openText } from '../saved-work/unpack.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
-import { isStopped } from '../../ui/state/long-task.ts'
+import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { openPreset, openShared } from '../../ui/state/workspace.ts'
+import { openPreset, openSharedLink } from '../../ui/state/workspace.ts'
 
 /** Whatever comes in is either open, and can be played to its end, or refused in words, or can be stopped: nothing lies between. */
 
 /** Everything else passes through, and fails the test. */
 async function answer(open: Promise<{ player: { run(): { timeline: { checksum(): string } } } }>) {
   const before = process.cpuUsage()
-  const giveUp = useUi.subscribe(({ waiting }) => {
-    if (process.cpuUsage(before).user > 300_000) waiting?.stop()
+  const giveUp = useUi.subscribe(({ longTask: waiting }) => {
+    if (process.cpuUsage(before).user > 300_000) waiting?.cancel()
   })
   try {
     const { player } = await open
     return player.run().timeline.checksum()
   } catch (error) {
     if (error instanceof LinkError || error instanceof FileError) return error.message
-    if (isStopped(error)) return 'stopped'
+    if (isAbortError(error)) return 'stopped'
     throw error
   } finally {
     giveUp()
@@ -48,7 +48,7 @@ test('links with bytes changed and the check made good', async () => {
         const at = place % bytes.length
         bytes[at] = (bytes[at] ?? 0) ^ bits
       }
-      expect(await answer(openShared(wrapLinkBody('A', bytes)))).toMatch(/\w/)
+      expect(await answer(openSharedLink(wrapLinkBody('A', bytes)))).toMatch(/\w/)
     }),
     { numRuns: 300 },
   )

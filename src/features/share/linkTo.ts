@@ -1,8 +1,8 @@
 import { ignoreScenarioError, LimitExceededError } from '../../core/engine/errors.ts'
 import { toPortableRun } from '../../runtime/player/stops.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
-import { playOut } from '../../ui/state/time-slicing.ts'
-import { sourceOf, type Workspace } from '../../ui/state/workspace.ts'
+import { computeRunChecksum } from '../../ui/state/time-slicing.ts'
+import { getShownRunSource, type Workspace } from '../../ui/state/workspace.ts'
 import { toLinkMoment } from '../../ui/state/link-moment.ts'
 import { createStepLimitError, defaultBudget, getStepLimit } from '../../core/engine/budget.ts'
 import { type Timeline } from '../../core/engine/timeline.ts'
@@ -16,7 +16,7 @@ export async function linkTo(work: Workspace): Promise<string> {
   try {
     // An extended run has a larger budget than the page that opens the link.
     const limit = getStepLimit(plan, defaultBudget)
-    if (timeline.simulatedSteps <= limit) await playOut(timeline)
+    if (timeline.simulatedSteps <= limit) await computeRunChecksum(timeline)
     if (timeline.simulatedSteps > limit) throw createStepLimitError(plan, limit)
   } catch (error) {
     if (!(error instanceof LimitExceededError)) throw error
@@ -36,7 +36,7 @@ export async function linkWith(checksum: string, work: Workspace, protocolVersio
   const { createShareLink: makeLink } = await import('../../runtime/share-link/share-run.ts')
   const { player } = work
   const { moment } = player.getState()
-  const { origin, isPreset, variant } = sourceOf(work)
+  const { origin, isPreset, variant } = getShownRunSource(work)
   const run = player.run()
   const { protocol } = run.plan
   return makeLink(

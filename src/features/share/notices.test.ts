@@ -3,7 +3,7 @@ import { loadProtocol } from '../../content/protocol-registry.ts'
 import { clusterScenario } from '../../content/protocols/testing/scenario-builders.ts'
 import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { openShared } from '../../ui/state/workspace.ts'
+import { openSharedLink } from '../../ui/state/workspace.ts'
 import { linkTo } from './linkTo.ts'
 import { compareWithShared } from './open.ts'
 
@@ -13,7 +13,7 @@ beforeEach(() => useUi.setState({ notice: null, toast: null }))
 afterEach(() => vi.restoreAllMocks())
 
 async function saidOf(link: string): Promise<string | undefined> {
-  await compareWithShared(await openShared(link))
+  await compareWithShared(await openSharedLink(link))
   await new Promise((resolve) => setTimeout(resolve, 10))
   const { notice, toast } = useUi.getState()
   return notice?.text ?? toast?.text
@@ -22,7 +22,7 @@ const linkWith = (protocolVersion: number) =>
   encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion, checksum: 'AAAA' })
 
 test('that it is the one that was shared, or that it is not', async () => {
-  expect(await saidOf(await linkTo(await openShared(linkWith(3))))).toMatch(
+  expect(await saidOf(await linkTo(await openSharedLink(linkWith(3))))).toMatch(
     /^This is the run that was shared: \w{4}\.$/,
   )
   expect(await saidOf(linkWith(3))).toMatch(/its four characters were AAAA, here they are \w{4}\.$/)
@@ -41,5 +41,5 @@ test('a link whose disks name a deleted server opens with a notice, and can be s
   })
   const link = encodeLinkFormatA({ base: { scenario }, edits: {}, protocolVersion: 1, checksum: 'AAAA' })
   expect(await saidOf(link)).toMatch(/deleted servers: db, shop2\./)
-  expect(await saidOf(await linkTo(await openShared(link)))).toMatch(/deleted servers: db, shop2\./)
+  expect(await saidOf(await linkTo(await openSharedLink(link)))).toMatch(/deleted servers: db, shop2\./)
 })

@@ -4,10 +4,10 @@ import { translate } from '../../lib/i18n.ts'
 import { FileError } from '../saved-work/error.ts'
 import { hasRefused } from '../saved-work/storage-errors.ts'
 import { isUnsaved } from '../saved-work/unsaved.ts'
-import { isPart } from '../../ui/state/lecture-position.ts'
-import { isStopped } from '../../ui/state/long-task.ts'
+import { isLecturePart } from '../../ui/state/lecture-position.ts'
+import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { titleOf } from '../../ui/state/run-title.ts'
+import { getWorkspaceTitle } from '../../ui/state/workspace-helpers.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { strings } from './strings.ts'
 
@@ -16,28 +16,28 @@ import { strings } from './strings.ts'
 /** What is put aside is kept, and offered back. Where the browser keeps nothing, it is asked about first. */
 export function replaceOrAsk(present: Workspace, other: Workspace, replace: () => void): void {
   if (!hasRefused() || !isUnsaved(present)) return replace()
-  useUi.getState().notify({
-    text: strings.wouldReplace({ scenario: translate(titleOf(other)) }),
+  useUi.getState().setNotice({
+    text: strings.wouldReplace({ scenario: translate(getWorkspaceTitle(other)) }),
     actions: [
-      { label: strings.openIt(), go: replace },
-      { label: strings.keepMine(), go: () => undefined },
-      { label: strings.saveMine(), go: () => useUi.getState().openDrawer('saved') },
+      { label: strings.openIt(), onClick: replace },
+      { label: strings.keepMine(), onClick: () => undefined },
+      { label: strings.saveMine(), onClick: () => useUi.getState().openDrawer('saved') },
     ],
   })
 }
 
 /** Says in words what is wrong with it, unless it is that somebody stopped it. Nothing that is open has changed. */
 export function reportOpenError(error: unknown): void {
-  if (isStopped(error)) return
-  const { drawer, notify, showToast, openDrawer } = useUi.getState()
+  if (isAbortError(error)) return
+  const { drawer, setNotice: notify, showToast, openDrawer } = useUi.getState()
   const isFile = error instanceof FileError
   if (!isFile && !(error instanceof LinkError) && !(error instanceof ScenarioError)) throw error
   const text = isFile ? error.message : translate(error.message)
   // The lecture's page covers all that stands on the run's.
   if (drawer === 'lecture') return showToast({ text })
   const ways = [
-    { label: strings.pasteLink(), go: () => openDrawer('share') },
-    { label: strings.chooseScenario(), go: () => openDrawer('library') },
+    { label: strings.pasteLink(), onClick: () => openDrawer('share') },
+    { label: strings.chooseScenario(), onClick: () => openDrawer('library') },
   ]
   notify({ text, actions: isFile ? [] : ways })
 }
@@ -45,10 +45,11 @@ export function reportOpenError(error: unknown): void {
 /** Whether it is the run that was shared. Later: a checksum plays the run to its end. */
 export function compareWithShared(work: Workspace): void {
   setTimeout(() => {
-    const { notify, showToast } = useUi.getState()
+    const { setNotice: notify, showToast } = useUi.getState()
     const mismatch = mismatchOf(work) ?? deletedServersText(work)
     if (mismatch !== undefined) notify({ text: mismatch, actions: [] })
-    else if (work.shared && !isPart(work)) showToast({ text: strings.sameRun({ checksum: work.shared.checksum }) })
+    else if (work.shared && !isLecturePart(work))
+      showToast({ text: strings.sameRun({ checksum: work.shared.checksum }) })
   })
 }
 

@@ -9,7 +9,7 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { gradeLink, replaySolution } from '../../runtime/exercise-grading/grade.ts'
 import { createShareLink } from '../../runtime/share-link/share-run.ts'
 import { runToEnd } from '../../runtime/verdicts.ts'
-import { openShared } from '../../ui/state/workspace.ts'
+import { openSharedLink } from '../../ui/state/workspace.ts'
 import { hintIn } from '../scenario-editor/text/hint.ts'
 import { readText } from '../scenario-editor/text/read.ts'
 import { textOf } from '../scenario-editor/text/format-json.ts'
@@ -35,9 +35,9 @@ const linkOf = (run: Scenario) =>
   )
 
 test('as a link it is the same run, and a stranger’s', async () => {
-  const work = await openShared(linkOf(scenario))
+  const work = await openSharedLink(linkOf(scenario))
   expect(work.protocol.source?.text).toBe(text)
-  expect(work.hasSentWords).toBe(true)
+  expect(work.hasCustomText).toBe(true)
 })
 
 test('as a file, and as saved work with an act in it', async () => {

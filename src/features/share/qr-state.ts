@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { Lecture } from '../../runtime/lecture/lecture.ts'
-import { useUi, type Drawer } from '../../ui/state/ui-store.ts'
+import { useUi, type DrawerId } from '../../ui/state/ui-store.ts'
 
 /** What the code is of, while it is shown: a lecture, or the present moment of the run. */
 export const useCoded = create<{ readonly lecture: Lecture | null }>()(() => ({ lecture: null }))
@@ -11,7 +11,7 @@ export function showCode(lecture: Lecture | null): void {
   useUi.getState().openDrawer('qr')
 }
 
-export function leaveCode(next: Drawer | null): void {
+export function leaveCode(next: DrawerId | null): void {
   useCoded.setState({ lecture: null })
   useUi.getState().openDrawer(next)
 }

@@ -1,11 +1,11 @@
 import { toStandaloneScenario } from '../../core/engine/parse-scenario.ts'
 import { toPortableRun } from '../../runtime/player/stops.ts'
 import { translate } from '../../lib/i18n.ts'
-import { saveFile, fileNameOf } from '../../ui/browser/download.ts'
-import { sourceOf, type Workspace } from '../../ui/state/workspace.ts'
+import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
+import { getShownRunSource, type Workspace } from '../../ui/state/workspace.ts'
 
 /** Whoever opens the file is told what is true of its run. */
 export function saveScenario(work: Workspace): void {
-  const scenario = toStandaloneScenario(toPortableRun(work.player.run()), sourceOf(work).isPreset)
-  saveFile(fileNameOf(translate(scenario.title)), JSON.stringify(scenario, null, 2), 'application/json')
+  const scenario = toStandaloneScenario(toPortableRun(work.player.run()), getShownRunSource(work).isPreset)
+  downloadText(toSafeFileName(translate(scenario.title)), JSON.stringify(scenario, null, 2), 'application/json')
 }

@@ -1,4 +1,4 @@
-import { metaOf } from '../../ui/browser/meta-tag.ts'
+import { readMetaTag } from '../../ui/browser/meta-tag.ts'
 import { reachOf, type Reach } from './reachability.ts'
 
 /** Where links lead. */
@@ -23,7 +23,7 @@ export function siteOf(href: string, isFramed: boolean, hosted: string): Site {
 }
 
 /** Where phones reach this page while `npm start -- --classroom` serves it; else empty. */
-export const hallAddress = metaOf('faultline-address')
+export const hallAddress = readMetaTag('faultline-address')
 
 /** That of this page. */
 export const site = siteOf(

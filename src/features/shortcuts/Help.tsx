@@ -1,5 +1,5 @@
-import { Radios, Tick } from '../../ui/components/Select.tsx'
-import { Panel } from '../../ui/components/Panel.tsx'
+import { RadioGroup, Checkbox } from '../../ui/components/Select.tsx'
+import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { useUi, type Theme } from '../../ui/state/ui-store.ts'
@@ -75,7 +75,7 @@ export function Help() {
   const hasKeys = !useMediaQuery('(pointer: coarse)')
   const { letterKeys: isOn, setLetterKeys, theme, setTheme } = useUi()
   return (
-    <Panel title={strings.help()} onClose={() => openDrawer(null)}>
+    <DrawerPanel title={strings.help()} onClose={() => openDrawer(null)}>
       <Section title={strings.byHand()}>
         <ul className="list-disc space-y-1.5 ps-5 text-14">
           {byHand.map((sentence) => (
@@ -89,25 +89,25 @@ export function Help() {
             <KeyList keys={keys} />
           </Section>
           <Section title={strings.letters()}>
-            <Tick isOn={isOn} onTick={setLetterKeys}>
+            <Checkbox checked={isOn} onChange={setLetterKeys}>
               {strings.lettersAct()}
-            </Tick>
+            </Checkbox>
             <KeyList keys={letterKeys} />
           </Section>
         </>
       )}
       <Section title={strings.colours()}>
-        <Radios
+        <RadioGroup
           label={strings.colours()}
           options={themes.map(({ id, title }) => ({ id, title: title() }))}
-          chosen={theme}
-          onChoose={setTheme}
+          value={theme}
+          onChange={setTheme}
         />
       </Section>
       <Section title={strings.about()}>
         <p className="text-14 text-muted">{strings.version({ version: import.meta.env.FAULTLINE_VERSION })}</p>
       </Section>
-    </Panel>
+    </DrawerPanel>
   )
 }
 

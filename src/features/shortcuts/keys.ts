@@ -6,7 +6,7 @@ import { toggleLogs } from '../log-view/show.ts'
 import { hallKeys } from '../presentation/keys.ts'
 import { toggleView } from '../../ui/timeline/views/ViewSwitch.tsx'
 import { actionsFor } from '../../ui/stage/input/actions.ts'
-import { listenForShortcuts, needsKey, takesText } from '../../ui/browser/page-keys.ts'
+import { listenForShortcuts, controlHandlesKey, isTextField } from '../../ui/browser/keyboard-shortcuts.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { deactivateTool, activateTool, applyActiveTool } from '../../ui/stage/tools/active-tool.ts'
 import { keyOf, tools } from '../../ui/stage/tools/tool.ts'
@@ -14,7 +14,7 @@ import { loopHere, loopText, type Edge } from '../../ui/timeline/stepping/loop.t
 import { runUntil } from '../../ui/timeline/stepping/runUntil.ts'
 import { stepSignificant } from '../../ui/timeline/stepping/violation.ts'
 import { strings } from './strings.ts'
-import type { Target } from '../../ui/state/target.ts'
+import type { StageTarget } from '../../ui/state/stage-target.ts'
 import { chosenNode } from '../../ui/stage/input/chosen-node.ts'
 
 /** `turn`: what a clicker's two buttons do. */
@@ -42,7 +42,7 @@ const letters: Readonly<Record<string, Handler>> = {
   t: () => toggleView('messages'),
   g: () => toggleView('charts'),
   j: toggleLogs,
-  i: () => useUi.setState(({ hasDetails }) => ({ hasDetails: !hasDetails })),
+  i: () => useUi.setState(({ isInspectorOpen: hasDetails }) => ({ isInspectorOpen: !hasDetails })),
   '?': () => useUi.getState().openDrawer('help'),
   e: () => useUi.getState().openDrawer('qr'),
   u: (player) => player.undo(),
@@ -88,22 +88,22 @@ function nameOf({ key, shiftKey }: KeyboardEvent): string {
 }
 
 const chordOf = (event: KeyboardEvent, focused: Element): Handler | undefined =>
-  takesText(focused) ? undefined : chords[nameOf(event)]
+  isTextField(focused) ? undefined : chords[nameOf(event)]
 
 function handlerOf(event: KeyboardEvent, focused: Element): Handler | undefined {
   const name = nameOf(event)
-  const { tool, reach, theme, setTheme } = useUi.getState()
+  const { tool, toolTargets: reach, theme, setTheme } = useUi.getState()
   // Digits belong to the tool in the hand, then to the question, then to the stops.
   const target = tool && reach[Number(name) - 1]
   if (target) return (player) => void applyActiveTool(player, target, middleOfFocus())
   if (tool && /^\d$/.test(name)) return undefined
   const answer = /^[1-9]$/.test(name) && document.querySelectorAll<HTMLElement>('.answer')[Number(name) - 1]
-  if (answer && !takesText(focused)) return () => answer.click()
+  if (answer && !isTextField(focused)) return () => answer.click()
   if (tool && name === 'Escape') return deactivateTool
   // As in any slide program.
   if (theme === 'projector' && name === 'Escape' && isOnStage(focused)) return () => setTheme('system')
   const move = moves[name]
-  if (move && !needsKey(focused, event.key)) return move
+  if (move && !controlHandlesKey(focused, event.key)) return move
   return isOnStage(focused) && useUi.getState().letterKeys ? letters[name] : undefined
 }
 
@@ -150,4 +150,4 @@ function nodeInQuestion(player: Player): Node | undefined {
   return chosenNode() ?? (first && { kind: 'node', id: first.id })
 }
 
-type Node = Extract<Target, { kind: 'node' }>
+type Node = Extract<StageTarget, { kind: 'node' }>

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { layOutStatechart } from '../../view-model/scene/statechart/layout.ts'
-import { usePlayer, useView } from '../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { lookAt, type Look, type Taken, type RunningTimer } from './look.ts'
 import { ChartPicture } from './ChartPicture.tsx'
 import { strings } from './texts.ts'
@@ -16,7 +16,7 @@ import {
 
 /** A node's machine as its definition has it, and where in it the node is. */
 export function NodeChart({ node }: { node: string }) {
-  const look = useView((player) => lookAt(player, node))
+  const look = usePlayerSelector((player) => lookAt(player, node))
   const { roles } = usePlayer().run().plan.protocol
   const machine = look && roles[look.role]?.machine
   const chart = useMemo(() => machine && buildStatechartModel(machine), [machine])
@@ -36,7 +36,7 @@ export function NodeChart({ node }: { node: string }) {
 
 /** Only its timers. */
 export function NodeTimers({ node }: { node: string }) {
-  const look = useView((player) => lookAt(player, node))
+  const look = usePlayerSelector((player) => lookAt(player, node))
   return look && <Timers timers={look.timers} paused={look.up === 'paused'} />
 }
 

@@ -6,7 +6,7 @@ import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { answerCall, drop, useCalled, write, retell } from './store.ts'
 import { problemsOf, refusedField, stopOf, type Draft, type Problems, answerFields } from './draft.ts'
-import { TextArea, box, Problem } from '../../ui/components/TextArea.tsx'
+import { TextArea, textFieldClass, FieldError } from '../../ui/components/TextArea.tsx'
 import { type Listed, isSamePlace } from './stops.ts'
 import { strings } from './strings.ts'
 import { getRunLetter } from '../../runtime/player/undo-history.ts'
@@ -74,17 +74,17 @@ export function StopForm({ draft, listed, title, done }: StopFormProps) {
     >
       {draft.places.length > 1 && <When draft={draft} onChange={change} />}
       <TextArea
-        field={said}
+        inputRef={said}
         label={strings.say()}
-        problem={problems.say}
+        error={problems.say}
         value={draft.say}
         onChange={(say) => change({ say })}
       />
       <TextArea
-        field={asked}
+        inputRef={asked}
         label={strings.ask()}
         hint={draft.ask === '' ? strings.askHint() : undefined}
-        problem={problems.ask}
+        error={problems.ask}
         value={draft.ask}
         onChange={(ask) => change({ ask })}
       />
@@ -94,7 +94,7 @@ export function StopForm({ draft, listed, title, done }: StopFormProps) {
           <TextArea
             label={strings.because()}
             hint={strings.becauseHint()}
-            problem={problems.because}
+            error={problems.because}
             value={draft.because}
             onChange={(because) => change({ because })}
           />
@@ -103,13 +103,13 @@ export function StopForm({ draft, listed, title, done }: StopFormProps) {
       <TextArea
         label={strings.note()}
         hint={strings.noteHint()}
-        problem={problems.note}
+        error={problems.note}
         value={draft.note}
         onChange={(note) => change({ note })}
       />
       <div className="flex flex-wrap justify-end gap-2">
         <Button onClick={discard}>{strings.discard()}</Button>
-        <Button type="submit" look="filled">
+        <Button type="submit" variant="filled">
           {listed ? strings.save() : strings.add()}
         </Button>
       </div>
@@ -167,7 +167,7 @@ function Answers({ draft, problem, onChange }: AnswersProps) {
               aria-invalid={problem !== undefined && (place < 2 || answer !== '')}
               placeholder={strings.answer({ letter })}
               autoComplete="off"
-              className={`${box} h-11 min-w-0 flex-1`}
+              className={`${textFieldClass} h-11 min-w-0 flex-1`}
               value={answer}
               onChange={(event) => onChange({ answers: fields.with(place, event.target.value) })}
             />
@@ -185,7 +185,7 @@ function Answers({ draft, problem, onChange }: AnswersProps) {
           </div>
         )
       })}
-      {problem !== undefined && <Problem id={`${id}-problem`} text={problem} />}
+      {problem !== undefined && <FieldError id={`${id}-problem`} text={problem} />}
     </fieldset>
   )
 }

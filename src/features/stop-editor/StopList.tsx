@@ -85,7 +85,7 @@ function NoStops() {
   return (
     <p className="text-14">
       {strings.elsewhere({ id: other.id })}{' '}
-      <Button look="link" className="text-14" onClick={copy}>
+      <Button variant="link" className="text-14" onClick={copy}>
         {strings.copy()}
       </Button>
     </p>
@@ -158,7 +158,7 @@ function StopRow({ listed, number, isAlone, draft, onEarlier, onLater }: StopRow
       {mayBeUntrue && (
         <p className="flex flex-wrap items-center gap-x-2 text-14">
           {strings.mayBeUntrue()}
-          <Button look="link" className="text-14" onClick={confirm}>
+          <Button variant="link" className="text-14" onClick={confirm}>
             {strings.isTrue()}
           </Button>
         </p>
@@ -167,7 +167,7 @@ function StopRow({ listed, number, isAlone, draft, onEarlier, onLater }: StopRow
         {acts.map(({ text, label, go }) => (
           <Button
             key={text}
-            look="link"
+            variant="link"
             className="text-14 disabled:no-underline"
             aria-label={label}
             disabled={!go}

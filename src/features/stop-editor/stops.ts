@@ -2,7 +2,7 @@ import type { Stop } from '../../core/engine/scenario.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import { getStopKey, locateStops, getStopsForExport } from '../../runtime/player/stops.ts'
 import type { Run } from '../../runtime/run.ts'
-import { keysOf } from '../../ui/components/react-keys.ts'
+import { toUniqueKeys } from '../../ui/components/react-keys.ts'
 import { microsToMs } from '../../core/engine/protocol.ts'
 import { formatTime } from '../../view-model/scene/display-names.ts'
 import { narrateEvent } from '../../view-model/scene/narrate.ts'
@@ -20,7 +20,7 @@ export interface Listed {
 /** In the order in which the run comes to them, and last those to which it never does. Plays the run to its end. */
 export function listStops({ timeline }: Run): readonly Listed[] {
   const stops = getStopsForExport(timeline)
-  const keys = keysOf(stops.map(getStopKey))
+  const keys = toUniqueKeys(stops.map(getStopKey))
   timeline.advanceTo(timeline.plan.endsAt)
   const halts = locateStops(stops, timeline)
   const places = [

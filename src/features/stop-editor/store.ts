@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { create } from 'zustand'
 import type { Player } from '../../runtime/player/player.ts'
-import { fold } from '../../ui/components/Collapsible.tsx'
+import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { draftOf, draftSchema, type Draft } from './draft.ts'
@@ -79,11 +79,11 @@ export const editStop = (player: Player, { stop, key, moment }: Listed, field: C
 
 /** Shows the stops, in a lecture hall too, where the inspector is away. */
 export function prepare(): void {
-  fold('stops', true)
-  useUi.setState(({ theme, hasDetails }) => ({
+  setCollapsibleOpen('stops', true)
+  useUi.setState(({ theme, isInspectorOpen: hasDetails }) => ({
     tab: 'script',
     drawer: null,
-    hasDetails: hasDetails || theme === 'projector',
+    isInspectorOpen: hasDetails || theme === 'projector',
   }))
 }
 

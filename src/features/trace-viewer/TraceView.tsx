@@ -4,7 +4,7 @@ import { hideHosts } from '../../core/history-formats/vector-clocks.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CheckboxGroup } from '../../ui/components/CheckboxGroup.tsx'
 import { Collapsible } from '../../ui/components/Collapsible.tsx'
-import { saveFile } from '../../ui/browser/download.ts'
+import { downloadText } from '../../ui/browser/download.ts'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { NoticeBar } from '../../ui/notifications/NoticeBar.tsx'
 import { strings as saysShare } from '../share/strings.ts'
@@ -13,7 +13,7 @@ import { nameOf, TraceChart } from './TraceChart.tsx'
 import { strings } from './strings.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { encodeTraceLink } from '../../runtime/share-link/trace-link.ts'
-import { Waiting } from '../../ui/components/LongTaskProgress.tsx'
+import { LongTaskProgress } from '../../ui/components/LongTaskProgress.tsx'
 import { LinkBox } from '../share/LinkBox.tsx'
 import { ToastBar } from '../../ui/notifications/ToastBar.tsx'
 
@@ -55,10 +55,10 @@ function Trace({ open }: { open: OpenTrace }) {
     <FullPageDialog
       label={strings.traceOf({ file: name })}
       title={name}
-      size={isSent ? `${saysShare.fromLink()} · ${sizeText(whole)}` : sizeText(whole)}
+      subtitle={isSent ? `${saysShare.fromLink()} · ${sizeText(whole)}` : sizeText(whole)}
       onClose={closeTrace}
       actions={
-        <Button look="filled" className="text-14" aria-keyshortcuts="Escape" onClick={closeTrace}>
+        <Button variant="filled" className="text-14" aria-keyshortcuts="Escape" onClick={closeTrace}>
           {strings.backToTheRun()}
         </Button>
       }
@@ -81,9 +81,9 @@ function Trace({ open }: { open: OpenTrace }) {
               <CheckboxGroup
                 label={strings.hostsToShow()}
                 isLabelHidden
-                choices={whole.hosts.map((host) => ({ value: host, label: host }))}
-                chosen={log.hosts}
-                onChosen={showHosts}
+                options={whole.hosts.map((host) => ({ value: host, label: host }))}
+                selected={log.hosts}
+                onChange={showHosts}
               />
             </div>
           </Collapsible>
@@ -106,7 +106,7 @@ function Trace({ open }: { open: OpenTrace }) {
             {listed.slice(0, listedMost).map((event) => (
               <li key={nameOf(event)}>
                 <Button
-                  look="bare"
+                  variant="bare"
                   aria-pressed={event === selected}
                   className="w-full justify-start! text-start text-14 aria-pressed:bg-bg"
                   onClick={() => setSelected(event)}
@@ -118,7 +118,7 @@ function Trace({ open }: { open: OpenTrace }) {
           </ul>
         </aside>
       </div>
-      <Waiting />
+      <LongTaskProgress />
       <ToastBar />
       <NoticeBar />
     </FullPageDialog>
@@ -173,13 +173,13 @@ function PassOn({ name, log }: OpenTrace) {
   return (
     <div className="pb-1">
       <div className="mb-2 flex flex-wrap gap-2">
-        <Button look="outline" className="text-14" onClick={() => setLink(linkTo(name, log) ?? null)}>
+        <Button variant="outline" className="text-14" onClick={() => setLink(linkTo(name, log) ?? null)}>
           {strings.makeLink()}
         </Button>
         <Button
-          look="outline"
+          variant="outline"
           className="text-14"
-          onClick={() => saveFile(`${name}.shiviz.log`, textOf(log), 'text/plain')}
+          onClick={() => downloadText(`${name}.shiviz.log`, textOf(log), 'text/plain')}
         >
           {strings.save()}
         </Button>

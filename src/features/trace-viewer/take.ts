@@ -2,7 +2,7 @@ import { inputLimits } from '../../core/engine/input-limits.ts'
 import { isShivizLog, type LogEvent } from '../../core/history-formats/read-shiviz.ts'
 import { parseShivizPattern } from '../../core/history-formats/shiviz-pattern.ts'
 import type { ClockConflict } from '../../core/history-formats/vector-clocks.ts'
-import { isStopped, awaited } from '../../ui/state/long-task.ts'
+import { isAbortError, runLongTask } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { close } from '../history-checker/store.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -40,11 +40,11 @@ export async function takeTraces(files: readonly File[], skipped: readonly strin
   if (!first) return
   if (more.length === 0) take(open(first), first.conflict)
   else {
-    useUi.getState().notify({
+    useUi.getState().setNotice({
       text: strings.whichRun({ file: name, count: runs.length }),
       actions: runs.map((run) => ({
         label: run.name ?? name,
-        go: () => take(open(run), run.conflict),
+        onClick: () => take(open(run), run.conflict),
       })),
     })
   }
@@ -59,7 +59,7 @@ export async function takeTraceLink(link: string): Promise<void> {
 /** None where somebody stops it, or it cannot be shown: then that is said. */
 async function runsOf(given: Given, name: string, msMost?: number): Promise<readonly TracedRun[]> {
   const refuse = (text: string) => {
-    useUi.getState().notify({ text, actions: [] })
+    useUi.getState().setNotice({ text, actions: [] })
     return []
   }
   try {
@@ -69,7 +69,7 @@ async function runsOf(given: Given, name: string, msMost?: number): Promise<read
       ? runs
       : refuse(strings.crowded({ file: name, counts, most: inputLimits.vectorClockEntries }))
   } catch (error) {
-    if (isStopped(error)) return []
+    if (isAbortError(error)) return []
     if (error instanceof Error && error.name === 'LinkError') return refuse(translate(error.message))
     const isLate = error instanceof DOMException && error.name === 'TimeoutError'
     return refuse(
@@ -93,7 +93,7 @@ function describeConflict(conflict: ClockConflict, { name, files }: OpenTrace): 
 function take(open: OpenTrace, conflict: ClockConflict | undefined): void {
   const { name, log, files = [] } = open
   const [first] = log.skipped
-  const { notify } = useUi.getState()
+  const { setNotice: notify } = useUi.getState()
   if (log.events.length === 0) notify({ text: strings.nothingRead({ file: name }), actions: [] })
   else if (conflict) notify({ text: describeConflict(conflict, open), actions: [] })
   else if (first) {
@@ -101,7 +101,7 @@ function take(open: OpenTrace, conflict: ClockConflict | undefined): void {
     const file = files[first.file ?? 0] ?? name
     notify({
       text: strings.someUnread({ file, line: first.line, why: translate(first.why), count }),
-      actions: [{ label: strings.skip({ count }), go: () => show(open) }],
+      actions: [{ label: strings.skip({ count }), onClick: () => show(open) }],
     })
   } else show(open)
 }
@@ -117,7 +117,7 @@ function show(open: OpenTrace): void {
  * `name`: of the file. Throws an `AbortError` where somebody stops it, and a `TimeoutError` after `msMost`.
  */
 const readApart = (given: Given, name: string, msMost?: number): Promise<Answer> =>
-  awaited(strings.reading({ file: name }), async (signal) => {
+  runLongTask(strings.reading({ file: name }), async (signal) => {
     const {
       api: call,
       guard: hear,

@@ -93,7 +93,7 @@ function Controls({ entry: { id, experiment, study }, playing, compared }: Contr
   }
   return (
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2 py-4">
-      <Button look={isPlaying ? 'outline' : 'filled'} onClick={() => (isPlaying ? stop() : play(id, experiment))}>
+      <Button variant={isPlaying ? 'outline' : 'filled'} onClick={() => (isPlaying ? stop() : play(id, experiment))}>
         {isPlaying ? strings.stop() : playing ? strings.playAgain() : strings.play({ count, runs })}
       </Button>
       {isPlaying && <span className="text-14 text-muted tabular-nums">{strings.progress({ done, runs })}</span>}

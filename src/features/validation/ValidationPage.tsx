@@ -20,7 +20,7 @@ export function ValidationPage() {
   const player = usePlayer()
   useEffect(() => {
     // A newcomer who closes the page is to find the welcome alive.
-    if (useUi.getState().welcome === null) player.pause()
+    if (useUi.getState().onboardingStep === null) player.pause()
   }, [player])
   useAddress()
   const [scenarios, setScenarios] = useState<readonly Entry[] | null>()

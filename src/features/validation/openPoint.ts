@@ -7,9 +7,9 @@ import { findRunAtPercentile } from '../../runtime/batch/sample.ts'
 import { applySweepPoint } from '../../runtime/batch/sweep.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
-import { createRun, playThrough } from '../../ui/state/time-slicing.ts'
+import { createRun, recordRunWithProgress } from '../../ui/state/time-slicing.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import type { Opener } from '../../ui/state/workspace.ts'
+import type { WorkspaceOpener } from '../../ui/state/workspace.ts'
 import { strings } from './strings.ts'
 
 const countOf = (nodes: Scenario['clients'] = 0): number => (typeof nodes === 'number' ? nodes : nodes.length)
@@ -21,7 +21,7 @@ export function fitsStage({ scenario }: Experiment, point: StudyPoint): boolean 
 
 /** Of the runs that were played, the one in the middle; before there are any, the first. */
 export async function openPoint(
-  opener: Opener,
+  opener: WorkspaceOpener,
   { scenario }: Experiment,
   { point, sample }: StudyComparison,
 ): Promise<void> {
@@ -32,12 +32,12 @@ export async function openPoint(
   const title = strings.runTitle({ title: plain.title, point: point.label })
   const origin = { ...plain, title, seed }
   const text = runs > 1 ? strings.openedMiddle({ runs: formatNumber(runs), seed }) : strings.opened({ seed })
-  const notice = { text, actions: [{ label: strings.back(), go: () => openDrawer('literature') }] }
+  const notice = { text, actions: [{ label: strings.back(), onClick: () => openDrawer('literature') }] }
   openDrawer(null)
-  await opener.work(async () => {
+  await opener.workspace(async () => {
     const protocol = await loadProtocol(origin.protocol)
     const run = createRun(origin, protocol)
-    await playThrough(run)
+    await recordRunWithProgress(run)
     return {
       origin,
       isPreset: false,

@@ -65,7 +65,7 @@ export function Brief({ rung: { number, minutes, intro: story, task, hints } }: 
         ))}
       </div>
       <Button
-        look="link"
+        variant="link"
         className="-ms-1 text-14 -outline-offset-2"
         onClick={() => setAsked(asked < hints.length ? asked + 1 : 0)}
       >

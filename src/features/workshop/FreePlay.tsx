@@ -1,7 +1,7 @@
 import { Button } from '../../ui/components/Button.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
-import { openPanel } from '../../ui/state/reveal.ts'
+import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { VerdictBand } from './Verdict.tsx'
 import { strings } from './strings.ts'
 
@@ -18,13 +18,13 @@ export function FreePlay() {
     <VerdictBand is="open" headline={strings.noRung()}>
       <p>{strings.labJudges()}</p>
       <p className="mt-2 flex flex-wrap gap-2 text-14">
-        <Button look="outline" onClick={() => void build()}>
+        <Button variant="outline" onClick={() => void build()}>
           {strings.build()}
         </Button>
-        <Button look="outline" onClick={() => openDrawer('many')}>
+        <Button variant="outline" onClick={() => openDrawer('many')}>
           {strings.manyRuns()}
         </Button>
-        <Button look="outline" onClick={() => openPanel('script')}>
+        <Button variant="outline" onClick={() => openInspector('script')}>
           {strings.toScript()}
         </Button>
       </p>

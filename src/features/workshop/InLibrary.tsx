@@ -16,14 +16,14 @@ export function InLibrary() {
   const load = async () => setLibrary(await Promise.all(scenarioIds.map((id) => loadScenario(id))))
   if (library) return <Fitting library={library} />
   return (
-    <Button look="outline" className="mt-2 text-14" onClick={() => void load()}>
+    <Button variant="outline" className="mt-2 text-14" onClick={() => void load()}>
       {strings.inLibrary()}
     </Button>
   )
 }
 
 function Fitting({ library }: { library: readonly Scenario[] }) {
-  const { protocol, hasSentWords = false } = useWorkspace()
+  const { protocol, hasCustomText: hasSentWords = false } = useWorkspace()
   const opener = useOpener()
   const timers = Object.keys(protocol.source?.handlers ?? {}).flatMap((name) => /^timer (.+)/.exec(name)?.[1] ?? [])
   const [election, setElection] = useState(timers.find((name) => /elect|silence/i.test(name)) ?? '')
@@ -38,7 +38,7 @@ function Fitting({ library }: { library: readonly Scenario[] }) {
   const open = (scenario: Scenario) => {
     showPanel(null)
     showSide('run')
-    void opener.work(async () => ({ ...(await openAnew(scenario)), hasSentWords }))
+    void opener.workspace(async () => ({ ...(await openAnew(scenario)), hasCustomText: hasSentWords }))
   }
   return (
     <div className="mt-3 text-14">
@@ -47,8 +47,8 @@ function Fitting({ library }: { library: readonly Scenario[] }) {
         <Select
           label={strings.electionTimer()}
           options={[{ id: '', title: strings.noTimer() }, ...timers.map((id) => ({ id, title: id }))]}
-          chosen={election}
-          onChoose={setElection}
+          value={election}
+          onChange={setElection}
         />
       )}
       <ul>

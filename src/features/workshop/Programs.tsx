@@ -2,8 +2,8 @@ import { useRef } from 'react'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { Panel } from '../../ui/components/Panel.tsx'
-import { saveFile, fileNameOf } from '../../ui/browser/download.ts'
+import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
+import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { Section } from '../../ui/components/Section.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
@@ -26,20 +26,20 @@ export function Programs(props: DeskProps) {
   )
   const beginBlank = () => {
     showPanel(null)
-    void opener.work(() => openAnew(blank()))
+    void opener.workspace(() => openAnew(blank()))
   }
   return (
-    <Panel title={strings.programs()} onClose={() => showPanel(null)}>
+    <DrawerPanel title={strings.programs()} onClose={() => showPanel(null)}>
       <ThisProgram {...props} />
       <Section title={strings.beyond()}>
-        <Button look="outline" className="text-14" onClick={beginBlank}>
+        <Button variant="outline" className="text-14" onClick={beginBlank}>
           {strings.blank()}
         </Button>
         <InLibrary />
       </Section>
       {props.desk.rung && (
         <Section title={strings.forClass()}>
-          <Button look="outline" className="text-14" onClick={() => showPanel('handIns')}>
+          <Button variant="outline" className="text-14" onClick={() => showPanel('handIns')}>
             {strings.judgeHandIns()}
           </Button>
         </Section>
@@ -52,7 +52,7 @@ export function Programs(props: DeskProps) {
           ))}
         </ul>
       </Section>
-    </Panel>
+    </DrawerPanel>
   )
 }
 
@@ -74,20 +74,20 @@ function ThisProgram(props: DeskProps) {
     <Section title={strings.thisProgram()}>
       {text !== programOf(work) && <p className="mb-2 text-14">{strings.linkIsOlder()}</p>}
       <div className="flex flex-wrap gap-2 text-14">
-        <Button look="outline" onClick={() => openDrawer('share')}>
+        <Button variant="outline" onClick={() => openDrawer('share')}>
           {strings.asLink()}
         </Button>
         <Button
-          look="outline"
-          onClick={() => saveFile(fileNameOf(translate(work.origin.title), 'js'), text, 'text/javascript')}
+          variant="outline"
+          onClick={() => downloadText(toSafeFileName(translate(work.origin.title), 'js'), text, 'text/javascript')}
         >
           {strings.asFile()}
         </Button>
-        <Button look="outline" onClick={() => field.current?.click()}>
+        <Button variant="outline" onClick={() => field.current?.click()}>
           {strings.fromFile()}
         </Button>
         {begin !== undefined && (
-          <Button look="outline" onClick={() => replaceText(props, work, begin)}>
+          <Button variant="outline" onClick={() => replaceText(props, work, begin)}>
             {strings.takeGiven()}
           </Button>
         )}

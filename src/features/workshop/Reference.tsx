@@ -1,4 +1,4 @@
-import { Panel } from '../../ui/components/Panel.tsx'
+import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { defineStrings } from '../../lib/i18n.ts'
 
@@ -71,7 +71,7 @@ const parts: readonly (readonly [title: () => string, ...entries: Entry[]])[] = 
 
 /** The whole interface, beside the program. */
 export const Reference = ({ onClose }: { onClose: () => void }) => (
-  <Panel title={says.title()} onClose={onClose}>
+  <DrawerPanel title={says.title()} onClose={onClose}>
     {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it has no button from which the keys could scroll it */}
     <p tabIndex={0} className="mb-4 text-14">
       {says.about()}
@@ -90,5 +90,5 @@ export const Reference = ({ onClose }: { onClose: () => void }) => (
         </dl>
       </Section>
     ))}
-  </Panel>
+  </DrawerPanel>
 )

@@ -4,7 +4,7 @@ import type { Plan } from '../../core/engine/plan.ts'
 import { formatList, getNodeName, formatTime } from '../../view-model/scene/display-names.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { useView } from '../../ui/state/usePlayer.ts'
+import { usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { shownDeeds } from './line-highlights.ts'
 import { LineButton } from './LineButton.tsx'
 import { nameOfMessage, type Deed } from './lines.ts'
@@ -17,7 +17,7 @@ export function Step({ isStale }: { isStale: boolean }) {
   // Both decide which deeds are shown.
   useShowing(({ pointed }) => pointed)
   useUi(({ selection }) => selection)
-  const step = useView(stepOf)
+  const step = usePlayerSelector(stepOf)
   return (
     <section aria-label={strings.step()} className="page-step">
       {isStale && <strong>{strings.stale()}</strong>}
@@ -39,7 +39,7 @@ function followPointing(): () => void {
     // On the way from the message to its line's button, the button stays.
     if (target instanceof Element && target.closest('.page-step')) return
     const thing = thingAt(target)?.target
-    const pointed = thing?.kind === 'message' ? thing.birth : null
+    const pointed = thing?.kind === 'message' ? thing.messageId : null
     if (pointed !== useShowing.getState().pointed) useShowing.setState({ pointed })
   }
   for (const type of ['pointerover', 'focusin']) document.addEventListener(type, point, listening)

@@ -3,12 +3,12 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { GRADING_RUNS } from '../../runtime/challenge-grading/grade.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { Panel } from '../../ui/components/Panel.tsx'
-import { saveFile, fileNameOf } from '../../ui/browser/download.ts'
+import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
+import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { useOpener } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { TextArea } from '../../ui/components/TextArea.tsx'
-import { csvOf } from '../../ui/browser/table-export.ts'
+import { tableToCsv } from '../../ui/browser/table-export.ts'
 import { takeFile, takeLinks, useHandIns, type HandIn } from './submissions-store.ts'
 import { openAnew } from './open.ts'
 import { showPanel } from './state.ts'
@@ -22,7 +22,7 @@ export function Submissions({ rung }: { rung: Challenge }) {
   const judged = handIns.filter(({ result }) => result !== undefined)
   const holding = judged.filter(({ held }) => held === GRADING_RUNS).length
   return (
-    <Panel title={strings.handIns()} onClose={() => showPanel(null)}>
+    <DrawerPanel title={strings.handIns()} onClose={() => showPanel(null)}>
       <TextArea
         label={strings.paste()}
         hint={strings.howJudged({ count: GRADING_RUNS })}
@@ -30,14 +30,14 @@ export function Submissions({ rung }: { rung: Challenge }) {
         onChange={setText}
       />
       <div className="my-2 flex flex-wrap gap-2 text-14">
-        <Button look="outline" disabled={text === ''} onClick={() => takeLinks(rung, text) > 0 && setText('')}>
+        <Button variant="outline" disabled={text === ''} onClick={() => takeLinks(rung, text) > 0 && setText('')}>
           {strings.judgeLinks()}
         </Button>
-        <Button look="outline" onClick={() => field.current?.click()}>
+        <Button variant="outline" onClick={() => field.current?.click()}>
           {strings.chooseFiles()}
         </Button>
         {judged.length > 0 && (
-          <Button look="outline" onClick={() => saveTable(rung, handIns)}>
+          <Button variant="outline" onClick={() => saveTable(rung, handIns)}>
             {strings.saveTable()}
           </Button>
         )}
@@ -57,20 +57,21 @@ export function Submissions({ rung }: { rung: Challenge }) {
           <Row key={handIn.key} handIn={handIn} />
         ))}
       </ol>
-    </Panel>
+    </DrawerPanel>
   )
 }
 
 function Row({ handIn: { name, why, result, run } }: { handIn: HandIn }) {
   const opener = useOpener()
-  const open = (scenario: Scenario) => opener.work(async () => ({ ...(await openAnew(scenario)), hasSentWords: true }))
+  const open = (scenario: Scenario) =>
+    opener.workspace(async () => ({ ...(await openAnew(scenario)), hasCustomText: true }))
   return (
     <li className="border-b border-line py-2 text-14 wrap-anywhere">
       <p className="text-15 font-bold">{name}</p>
       <p>{result ?? strings.waits()}</p>
       {why !== undefined && <p className="text-muted">{why}</p>}
       {run && (
-        <Button look="link" className="-ms-1" onClick={() => void open(run)}>
+        <Button variant="link" className="-ms-1" onClick={() => void open(run)}>
           {strings.openOf({ name })}
         </Button>
       )}
@@ -86,5 +87,5 @@ function saveTable({ title }: Challenge, handIns: readonly HandIn[]): void {
     result,
     why,
   ])
-  saveFile(fileNameOf(translate(title), 'csv'), csvOf([head, ...rows]), 'text/csv')
+  downloadText(toSafeFileName(translate(title), 'csv'), tableToCsv([head, ...rows]), 'text/csv')
 }

@@ -4,11 +4,11 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { challenges } from '../../content/challenges/registry.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { GRADING_RUNS, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
-import { arrowStep } from '../../ui/browser/arrow-keys.ts'
+import { getArrowKeyStep } from '../../ui/browser/arrow-keys.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { openPanel } from '../../ui/state/reveal.ts'
+import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { useOpener, useView, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { useOpener, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { enterWorkshop } from './enter.ts'
 import { heldIn, tallyOf, undecidedIn, type Trials } from './grader-pool.ts'
@@ -89,15 +89,15 @@ interface BandProps {
 
 /** Its place under the run, with the way to the panel, for which there is no room unless it is asked for. */
 export function VerdictBand({ is, headline, children, beside }: BandProps) {
-  const hasDetails = useUi((ui) => ui.hasDetails)
+  const hasDetails = useUi((ui) => ui.isInspectorOpen)
   return (
     <section aria-label={strings.verdict()} className="page-verdict" data-is={is}>
       <div>
         <Button
-          look="link"
+          variant="link"
           className="float-end -my-2 text-14 max-laptop:hidden"
           aria-expanded={hasDetails}
-          onClick={() => (hasDetails ? useUi.setState({ hasDetails: false }) : openPanel('evidence'))}
+          onClick={() => (hasDetails ? useUi.setState({ isInspectorOpen: false }) : openInspector('evidence'))}
         >
           {hasDetails ? strings.closePanel() : strings.openPanel()}
         </Button>
@@ -122,7 +122,7 @@ const dotNames = {
 }
 
 function toNextDot(event: KeyboardEvent<HTMLElement>): void {
-  const by = arrowStep(event)
+  const by = getArrowKeyStep(event)
   if (by === undefined) return
   event.preventDefault()
   const dots = [...event.currentTarget.querySelectorAll<HTMLElement>('button:enabled')]
@@ -162,7 +162,7 @@ function Dots({ trials, onShow }: { trials: Trials; onShow: Show }) {
 function Steps({ story, onShow }: { story: Story; onShow: Show }) {
   const { size, steps, scenario, run } = story
   const { origin } = useWorkspace()
-  const reached = useView((player) =>
+  const reached = usePlayerSelector((player) =>
     origin === scenario ? steps.findLastIndex(({ at }) => at <= player.getState().at) : -1,
   )
   const rows = steps.map((step, place) => ({ ...step, place, line: lineBehind(run, step) }))
@@ -195,7 +195,7 @@ function Next({ after }: { after: Challenge }) {
   const next = challenges[after.number]
   return (
     <p className="mt-1 flex flex-wrap items-center gap-x-4">
-      <Button look="filled" onClick={() => (next ? enterWorkshop(opener, next.id) : showPanel('programs'))}>
+      <Button variant="filled" onClick={() => (next ? enterWorkshop(opener, next.id) : showPanel('programs'))}>
         {next ? strings.next({ title: translate(next.title) }) : strings.beyond()}
       </Button>
       <span className="text-14">{strings.noProof()}</span>

@@ -31,9 +31,9 @@ export function Workshop({ put }: { put: (work: Workspace) => void }) {
   const work = useWorkspace()
   const desk = deskOf(work)
   useEffect(() => {
-    useUi.setState({ hasProgram: true })
+    useUi.setState({ hasProgramEditor: true })
     return () => {
-      useUi.setState({ hasProgram: false })
+      useUi.setState({ hasProgramEditor: false })
       showPanel(null)
       workshopAddress.write(null)
       dismissAll()
@@ -104,7 +104,7 @@ function useNoting(desk: EditingContext, holds: boolean, isUndecided: boolean): 
     if (isSolution && isOnLadder(desk) && sheet?.solution !== played) write(desk, now, { played, solution: played })
     // An earlier version of the checks may have passed this program.
     else if (isNoSolution && sheet?.solution === played) write(desk, now, { played, solution: undefined })
-    else if (sheet?.text === played && (isOnLadder(desk) ? sheet.played !== played : !now.sent))
+    else if (sheet?.text === played && (isOnLadder(desk) ? sheet.played !== played : !now.sharedScript))
       write(desk, now, { played })
   })
   useEffect(() => note(work, holds, isUndecided), [work, holds, isUndecided, note])

@@ -3,7 +3,7 @@ import { challenges } from '../../content/challenges/registry.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { isPart } from '../../ui/state/lecture-position.ts'
+import { isLecturePart } from '../../ui/state/lecture-position.ts'
 import { workshopAddress } from './address.ts'
 import { freshKey, keep, latestFirst, sheetAt, useSheets, type StoredProgram } from './program-storage.ts'
 import { strings } from './strings.ts'
@@ -66,13 +66,13 @@ function recognised(work: Workspace): EditingContext {
   if (!rung) return { key: freshKey(), rung, first }
   const own = deskAt(rung)
   // In a lecture, the program to begin with stands for whatever one has made of it.
-  const isOwn = (first === own.first && !sheetAt(own.key)) || (first === rung.starter && isPart(work))
+  const isOwn = (first === own.first && !sheetAt(own.key)) || (first === rung.starter && isLecturePart(work))
   return isOwn ? own : { key: freshKey(), rung, first }
 }
 
 /** Changes the desk's sheet, or begins it. */
 export function write(desk: EditingContext, work: Workspace, change: Partial<StoredProgram>): void {
-  const { origin, hasSentWords = false } = work
+  const { origin, hasCustomText: hasSentWords = false } = work
   keep({
     key: desk.key,
     text: desk.first,

@@ -6,7 +6,7 @@ import type { Editor } from './editor/mount.ts'
 import { deedsUpTo, lastStepOf, nextAt, senderOf, timesOf, type Deed } from './lines.ts'
 import { showSide, useShowing } from './state.ts'
 import { strings } from './strings.ts'
-import { patiently } from '../../ui/state/time-slicing.ts'
+import { runInterruptibly } from '../../ui/state/time-slicing.ts'
 
 /** For so many seconds of watching a line stays lit while the run plays. */
 const GLOW_SECONDS = 0.35
@@ -15,7 +15,7 @@ const GLOW_SECONDS = 0.35
 export function shownDeeds(player: Player): readonly Deed[] {
   const { moment, status } = player.getState()
   const { selection } = useUi.getState()
-  const birth = useShowing.getState().pointed ?? (selection?.kind === 'message' ? selection.birth : null)
+  const birth = useShowing.getState().pointed ?? (selection?.kind === 'message' ? selection.messageId : null)
   const sender = birth && status !== 'playing' ? senderOf(player.run(), birth) : undefined
   const isOnItsWay =
     sender?.event.kind === 'send' && sender.event.step <= moment.step && sender.event.arrivesAt >= moment.at
@@ -52,7 +52,7 @@ export function lightBy(player: Player, editor: Editor): () => void {
 }
 
 /** From a line to the next time that it is at work. */
-export const showNextAt = (player: Player, line: number): void => patiently(() => showAtOnce(player, line))
+export const showNextAt = (player: Player, line: number): void => runInterruptibly(() => showAtOnce(player, line))
 
 function showAtOnce(player: Player, line: number): void {
   const next = nextAt(player.run(), line, player.getState().moment)

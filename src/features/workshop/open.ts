@@ -11,11 +11,11 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
-import { awaited } from '../../ui/state/long-task.ts'
-import { createRun, inTurns } from '../../ui/state/time-slicing.ts'
+import { runLongTask } from '../../ui/state/long-task.ts'
+import { createRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
-import { workOf } from '../../ui/state/custom-workspace.ts'
+import { createCustomWorkspace } from '../../ui/state/custom-workspace.ts'
 import { deskAt, seat } from './editing-context.ts'
 import { ask } from './grader-pool.ts'
 import { freshKey, latestFirst, sheetAt, useSheets, type StoredProgram } from './program-storage.ts'
@@ -27,7 +27,7 @@ import { strings } from './strings.ts'
 export async function played(scenario: Scenario, at?: Micros, signal?: AbortSignal): Promise<Workspace> {
   const protocol = await loadProtocolFor(scenario)
   refuseUnserved(scenario, protocol)
-  const work = await (signal ? quietly(scenario, protocol, signal) : workOf(scenario, protocol))
+  const work = await (signal ? quietly(scenario, protocol, signal) : createCustomWorkspace(scenario, protocol))
   work.player.seek(at ?? beginningOf(work.player.run()))
   return work
 }
@@ -43,7 +43,7 @@ export function beginningOf({ timeline }: Run): Micros {
 /** While somebody types: the page shows no waiting for it, and whatever else is being opened goes on. */
 async function quietly(scenario: Scenario, protocol: Protocol, signal: AbortSignal): Promise<Workspace> {
   const run = createRun(scenario, protocol)
-  await inTurns(() => {
+  await runTimeSliced(() => {
     signal.throwIfAborted()
     return !run.timeline.advanceStep()
   })
@@ -108,7 +108,7 @@ export async function replayed({ player }: Workspace, text: string, signal: Abor
 async function firstRun(rung: Challenge, text: string, signal?: AbortSignal): Promise<Workspace> {
   // Where there is no run to be had, the verdict says why.
   const tried = (until: AbortSignal) => ask((judge) => judge.tryRun(rung, text, 1), until).catch(() => undefined)
-  const trial = await (signal ? tried(signal) : awaited(strings.opening({ title: translate(rung.title) }), tried))
+  const trial = await (signal ? tried(signal) : runLongTask(strings.opening({ title: translate(rung.title) }), tried))
   return played(trial?.scenario ?? buildChallengeScenario(rung, text), undefined, signal)
 }
 
@@ -131,7 +131,7 @@ async function openSheet({
   const scenario = withProgram(parseScenario(kept), first)
   const rung = findChallengeForScenario(scenario)
   const work = await (rung && isBare(scenario) ? firstRun(rung, first) : played(scenario))
-  return seat({ ...work, hasSentWords }, { key, rung, first })
+  return seat({ ...work, hasCustomText: hasSentWords }, { key, rung, first })
 }
 
 /** On a sheet of its own. */

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { isRecord } from '../../core/engine/errors.ts'
-import { fromJson, webStorageItem } from '../../ui/browser/web-storage.ts'
+import { tryParseJson, webStorageItem } from '../../ui/browser/web-storage.ts'
 
 /** The programs that somebody has written. Each is kept in this browser under a key of its own, so that no tab overwrites another's. */
 
@@ -32,7 +32,7 @@ const PREFIX = 'faultline.program.'
 const placeOf = (key: string) => webStorageItem('localStorage', `${PREFIX}${key}`)
 
 function read(key: string): StoredProgram | undefined {
-  const kept = fromJson(placeOf(key).read())
+  const kept = tryParseJson(placeOf(key).read())
   if (!isRecord(kept)) return undefined
   const { title, text, played, solution, scenario, hasSentWords, savedAt } = kept
   if (typeof text !== 'string') return undefined

@@ -12,7 +12,7 @@ import { describeUndecided } from '../../view-model/narration/workshop/describe-
 import { translate } from '../../lib/i18n.ts'
 import { ask, heldIn, tallyOf, tryAll } from './grader-pool.ts'
 import { strings } from './strings.ts'
-import { others } from '../../ui/state/time-slicing.ts'
+import { yieldToBrowser } from '../../ui/state/time-slicing.ts'
 
 /** A program that was handed in for a rung. Nothing but its text is taken from a link: the runs are the rung's own. */
 export interface HandIn {
@@ -51,7 +51,7 @@ function take(handIn: HandIn, read: () => Promise<Program>): void {
       learn({ result: translate(error instanceof Error ? error.message : String(error)) })
     }
   }
-  judging = judging.then(others).then(judge)
+  judging = judging.then(yieldToBrowser).then(judge)
 }
 
 async function judged(rung: Challenge, text: string): Promise<Partial<HandIn>> {

@@ -5,7 +5,7 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { FailureReport } from '../../view-model/narration/workshop/failure-report.ts'
 import { describeUndecided } from '../../view-model/narration/workshop/describe-undecided.ts'
-import { createRun, inTurns } from '../../ui/state/time-slicing.ts'
+import { createRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { ask, noTrials, tryAll, tryEarly, type Trials } from './grader-pool.ts'
 
@@ -76,7 +76,7 @@ async function judge(rung: Challenge, text: string, signal: AbortSignal, learn: 
     const failure = await ask((worker) => worker.shorten(rung, first), signal)
     if (!failure) return
     const run = createRun(failure.scenario, protocol)
-    await inTurns(() => signal.aborted || !run.timeline.advanceStep())
+    await runTimeSliced(() => signal.aborted || !run.timeline.advanceStep())
     learn({ story: { ...failure, run } })
   })
 }

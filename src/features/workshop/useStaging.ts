@@ -8,7 +8,7 @@ import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { isPart, placeOf, putInto } from '../../ui/state/lecture-position.ts'
+import { isLecturePart, getLecturePosition, setLecturePosition } from '../../ui/state/lecture-position.ts'
 import { complain } from '../share/open.ts'
 import { isOnLadder, programOf, seat, type EditingContext } from './editing-context.ts'
 import { heldIn } from './grader-pool.ts'
@@ -26,7 +26,7 @@ const isHandmade = ({ player }: Workspace): boolean => handmade.has(player) || p
 
 /** The story comes on the stage by itself, but never in place of a run that somebody is looking at, has made, or was sent. */
 function givesWay(work: Workspace): boolean {
-  const wasSent = work.sent !== undefined && !isPart(work)
+  const wasSent = work.sharedScript !== undefined && !isLecturePart(work)
   const isPlaying = work.player.getState().status === 'playing'
   return !wasSent && !isPlaying && !lookedAt.has(work.player) && !isHandmade(work)
 }
@@ -40,14 +40,14 @@ function noteMoving({ player }: Workspace): () => void {
 export function useStaging(desk: EditingContext, { story, trials }: Judging, put: (work: Workspace) => void) {
   const work = useWorkspace()
   const stage = useStableCallback((next: Workspace) => {
-    const place = placeOf(work)
-    if (place) putInto(place, next)
+    const place = getLecturePosition(work)
+    if (place) setLecturePosition(place, next)
     useUi.setState(({ selection }) => ({
       menu: null,
       selection: selection?.kind === 'node' ? selection : null,
     }))
     // Every run of a stranger's program says whose it is.
-    put(seat({ ...next, hasSentWords: work.hasSentWords === true && !isOnLadder(desk) }, desk))
+    put(seat({ ...next, hasCustomText: work.hasCustomText === true && !isOnLadder(desk) }, desk))
   })
   const stageChosen = useStableCallback((chosen: Workspace) => {
     lookedAt.add(chosen.player)

@@ -1,10 +1,10 @@
 import type { KeyboardEvent } from 'react'
 
-/** Which way an arrow leads in a row or a column of controls that is one stop for Tab; undefined for any other key. */
-export function arrowStep({ key, currentTarget }: KeyboardEvent, isColumn = false): 1 | -1 | undefined {
-  const isMirrored = getComputedStyle(currentTarget).direction === 'rtl'
-  const row = isMirrored ? ['ArrowLeft', 'ArrowRight'] : ['ArrowRight', 'ArrowLeft']
-  const [next, last] = isColumn ? ['ArrowDown', 'ArrowUp'] : row
+/** Returns 1 for the arrow key to the next control, -1 for the previous one, and `undefined` for other keys. */
+export function getArrowKeyStep({ key, currentTarget }: KeyboardEvent, isColumn = false): 1 | -1 | undefined {
+  const isRtl = getComputedStyle(currentTarget).direction === 'rtl'
+  const row = isRtl ? ['ArrowLeft', 'ArrowRight'] : ['ArrowRight', 'ArrowLeft']
+  const [next, previous] = isColumn ? ['ArrowDown', 'ArrowUp'] : row
   if (key === next) return 1
-  return key === last ? -1 : undefined
+  return key === previous ? -1 : undefined
 }

@@ -1,8 +1,5 @@
-/**
- * Whether it is there: a page may be forbidden to, and over plain http it has no clipboard at all. `html`: the same for programs that
- * take more than text.
- */
-export async function toClipboard(text: string, html?: string): Promise<boolean> {
+/** Copies `text` (and `html`, for rich-text targets). Returns false if the clipboard is denied or unavailable. */
+export async function copyToClipboard(text: string, html?: string): Promise<boolean> {
   try {
     if (html === undefined) await navigator.clipboard.writeText(text)
     else await navigator.clipboard.write([new ClipboardItem({ 'text/plain': text, 'text/html': html })])

@@ -1,26 +1,25 @@
-/** Some browsers fetch what they save a little later. */
-const KEPT_MS = 10_000
+/** Delay before the object URL is revoked, because some browsers start the download late. */
+const REVOKE_DELAY_MS = 10_000
 
-/** Hands a text to the browser as a file to save. */
-export const saveFile = (name: string, text: string, type: string): void => saveBlob(name, new Blob([text], { type }))
+export const downloadText = (name: string, text: string, type: string): void =>
+  downloadBlob(name, new Blob([text], { type }))
 
-export function saveBlob(name: string, blob: Blob): void {
+export function downloadBlob(name: string, blob: Blob): void {
   const url = URL.createObjectURL(blob)
   const anchor = document.createElement('a')
   anchor.href = url
   anchor.download = name
   anchor.click()
-  setTimeout(() => URL.revokeObjectURL(url), KEPT_MS)
+  setTimeout(() => URL.revokeObjectURL(url), REVOKE_DELAY_MS)
 }
 
-export type PictureKind = 'svg' | 'png'
+export type ImageFormat = 'svg' | 'png'
 
-/** `svg`: what such a file says. */
-export const savePicture = async (name: string, svg: string, kind: PictureKind): Promise<void> =>
-  kind === 'png' ? saveBlob(name, await toPng(svg)) : saveFile(name, svg, 'image/svg+xml')
+export const downloadImage = async (name: string, svg: string, format: ImageFormat): Promise<void> =>
+  format === 'png' ? downloadBlob(name, await toPng(svg)) : downloadText(name, svg, 'image/svg+xml')
 
-/** An SVG file as pixels. Throws where the browser cannot read it. */
-export async function imageOf(svg: string): Promise<HTMLImageElement> {
+/** Decodes SVG markup into an image element. Rejects if the browser cannot parse it. */
+export async function loadSvgImage(svg: string): Promise<HTMLImageElement> {
   const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }))
   try {
     const image = new Image()
@@ -32,18 +31,18 @@ export async function imageOf(svg: string): Promise<HTMLImageElement> {
   }
 }
 
-/** Twice as fine as the screen's pixels: for print. */
-const FINE = 2
+/** Scale factor for PNG exports, so that they are sharp in print. */
+const PNG_SCALE = 2
 
 async function toPng(svg: string): Promise<Blob> {
-  const image = await imageOf(svg)
-  const canvas = new OffscreenCanvas(image.width * FINE, image.height * FINE)
+  const image = await loadSvgImage(svg)
+  const canvas = new OffscreenCanvas(image.width * PNG_SCALE, image.height * PNG_SCALE)
   canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
   return canvas.convertToBlob({ type: 'image/png' })
 }
 
-/** Letters and digits of any script, so that every system takes it. */
-export function fileNameOf(name: string, ending = 'json'): string {
+/** Builds a portable file name, `faultline-<words>.<extension>`, from the letters and digits of `name`. */
+export function toSafeFileName(name: string, extension = 'json'): string {
   const words = name.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
-  return `${['faultline', ...words].join('-')}.${ending}`
+  return `${['faultline', ...words].join('-')}.${extension}`
 }

@@ -1,42 +1,40 @@
-/** The page's fonts as a style sheet that needs nothing else, for pictures that leave the page. */
+let fontCss: Promise<string> | undefined
 
-let loading: Promise<string> | undefined
+/** Returns CSS with the page's loaded fonts inlined as data URLs, for exported images. Cached. */
+export const getEmbeddedFontCss = (): Promise<string> => (fontCss ??= buildFontCss())
 
-export const fontsOf = (): Promise<string> => (loading ??= collected())
-
-async function collected(): Promise<string> {
-  const inUse = new Set([...document.fonts].filter(({ status }) => status === 'loaded').map((face) => nameOf(face)))
+async function buildFontCss(): Promise<string> {
+  const inUse = new Set([...document.fonts].filter(({ status }) => status === 'loaded').map((face) => fontKey(face)))
   const rules = [...document.styleSheets]
     .flatMap(({ cssRules }) => [...cssRules])
     .filter((rule) => rule instanceof CSSFontFaceRule)
     .filter(({ style }) =>
       inUse.has(
-        nameOf({
+        fontKey({
           family: style.getPropertyValue('font-family'),
           unicodeRange: style.getPropertyValue('unicode-range'),
         }),
       ),
     )
-  const faces = await Promise.all(rules.map(embedded))
+  const faces = await Promise.all(rules.map(inlineFontFace))
   return faces.join('\n')
 }
 
-/** Each family comes in several files, of different letters. */
-const nameOf = ({ family, unicodeRange }: Pick<FontFace, 'family' | 'unicodeRange'>): string =>
+/** Identifies a font file. Each family is split into several files by Unicode range. */
+const fontKey = ({ family, unicodeRange }: Pick<FontFace, 'family' | 'unicodeRange'>): string =>
   `${family} ${unicodeRange}`.replaceAll(/["'\s]/g, '').toLowerCase()
 
-/** How each such file begins. */
-const beginning = btoa('wOF')
+const woffSignature = btoa('wOF')
 
-/** Without it where it cannot be had: text is then in whatever font there is. */
-async function embedded({ style, parentStyleSheet }: CSSFontFaceRule): Promise<string> {
-  const [, address] = /url\("?([^")]+)"?\)/.exec(style.getPropertyValue('src')) ?? []
-  if (address === undefined) return ''
+/** Returns the rule with its font inlined, or '' if the download fails (text then uses a fallback font). */
+async function inlineFontFace({ style, parentStyleSheet }: CSSFontFaceRule): Promise<string> {
+  const [, url] = /url\("?([^")]+)"?\)/.exec(style.getPropertyValue('src')) ?? []
+  if (url === undefined) return ''
   try {
-    const response = await fetch(new URL(address, parentStyleSheet?.href ?? document.baseURI))
+    const response = await fetch(new URL(url, parentStyleSheet?.href ?? document.baseURI))
     const font = base64(new Uint8Array(await response.arrayBuffer()))
-    // A host that is down answers too, and a Wi-Fi that wants a login.
-    if (!font.startsWith(beginning)) return ''
+    // The response may be an error page or a Wi-Fi login page.
+    if (!font.startsWith(woffSignature)) return ''
     const family = style.getPropertyValue('font-family').replaceAll('"', "'")
     const weight = style.getPropertyValue('font-weight')
     return `@font-face{font-family:${family};font-weight:${weight};src:url(data:font/woff2;base64,${font}) format('woff2')}`

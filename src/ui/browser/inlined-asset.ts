@@ -1,7 +1,7 @@
-/** What the page that is one file holds, packed, under an id (`scripts/build-single-file.mjs`); undefined in any other page. */
-export async function packedIn<Held>(id: string): Promise<Held | undefined> {
-  const packed = document.getElementById(id)?.textContent
-  if (!packed) return undefined
-  const { body } = await fetch(`data:application/gzip;base64,${packed}`)
-  return (await new Response(body?.pipeThrough(new DecompressionStream('gzip'))).json()) as Held
+/** Reads gzipped JSON that the single-file build inlined under `id`. Returns `undefined` in other builds. */
+export async function readInlinedAsset<T>(id: string): Promise<T | undefined> {
+  const base64 = document.getElementById(id)?.textContent
+  if (!base64) return undefined
+  const { body } = await fetch(`data:application/gzip;base64,${base64}`)
+  return (await new Response(body?.pipeThrough(new DecompressionStream('gzip'))).json()) as T
 }

@@ -1,5 +1,5 @@
 let collator: Intl.Collator | undefined
 
-/** S2 stands before S10. Made when it is first asked for: a browser takes milliseconds over its alphabets. */
-export const byName = (a: string, b: string): number =>
+/** Compares strings in natural order (S2 before S10). The collator is slow to create, so it is lazy. */
+export const compareNatural = (a: string, b: string): number =>
   (collator ??= new Intl.Collator('en', { numeric: true })).compare(a, b)

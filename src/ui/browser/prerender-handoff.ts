@@ -1,44 +1,44 @@
-let missing = 0
+let pendingParts = 0
 
 /**
- * A part of the page is on its way; returns what to call once it is there. The root element has `data-ready` while none is missing, and
- * everything is drawn in the page's own type.
+ * Marks a part of the page as loading, and returns a function to call when it has loaded. The root element has
+ * `data-ready` while no part is pending and the fonts have loaded.
  */
-export function expectPart(): () => void {
+export function markPagePartLoading(): () => void {
   const root = document.documentElement
-  missing += 1
+  pendingParts += 1
   root.removeAttribute('data-ready')
   return () => {
-    missing -= 1
+    pendingParts -= 1
     void document.fonts.ready.then(() =>
       requestAnimationFrame(() => {
-        root.toggleAttribute('data-ready', missing === 0)
-        if (missing === 0) takeOver()
+        root.toggleAttribute('data-ready', pendingParts === 0)
+        if (pendingParts === 0) replacePrerender()
       }),
     )
   }
 }
 
-/** What was drawn, clicked and typed on the picture that was served, before the page could hear it. */
-interface Early {
+/** Input events recorded on the prerendered page before the app was ready. */
+interface EarlyInput {
   readonly events: readonly (MouseEvent | KeyboardEvent)[]
   readonly stop: () => void
 }
 
-/** The page that is ready takes the place of its picture (`scripts/prerender.mjs`); no early stroke, click, key or focus is lost. */
-function takeOver(): void {
-  const picture = document.getElementById('opening')
-  const { early } = window as { early?: Early }
-  if (!picture || !early) return
-  // A finger that draws keeps to the picture that it came down on.
+/** Removes the prerendered page (`scripts/prerender.mjs`), restores the focus and replays the recorded input. */
+function replacePrerender(): void {
+  const prerender = document.getElementById('opening')
+  const { early } = window as { early?: EarlyInput }
+  if (!prerender || !early) return
+  // Wait for a drag to end: a touch stays bound to the element on which it started.
   if (['pointerdown', 'pointermove'].includes(early.events.at(-1)?.type ?? '')) {
-    return void requestAnimationFrame(takeOver)
+    return void requestAnimationFrame(replacePrerender)
   }
   early.stop()
-  const focused = stopsIn(picture).indexOf(document.activeElement)
-  picture.remove()
-  const [stop] = stopsIn(document.body).slice(focused)
-  if (focused >= 0 && stop instanceof HTMLElement) stop.focus()
+  const focused = getTabStops(prerender).indexOf(document.activeElement)
+  prerender.remove()
+  const [tabStop] = getTabStops(document.body).slice(focused)
+  if (focused >= 0 && tabStop instanceof HTMLElement) tabStop.focus()
   for (const event of early.events) {
     if (event instanceof KeyboardEvent) {
       const { activeElement, body } = document
@@ -50,6 +50,5 @@ function takeOver(): void {
   }
 }
 
-/** What Tab reaches and can be seen. */
-const stopsIn = (element: Element): readonly (Element | null)[] =>
-  [...element.querySelectorAll('button, a, [tabindex="0"]')].filter((each) => each.checkVisibility())
+const getTabStops = (element: Element): readonly (Element | null)[] =>
+  [...element.querySelectorAll('button, a, [tabindex="0"]')].filter((stop) => stop.checkVisibility())

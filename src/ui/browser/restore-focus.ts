@@ -1,50 +1,50 @@
-const REMEMBERED = 12
-const passing = new Set(['Tab', 'Shift', 'Control', 'Alt', 'Meta'])
+const MAX_FOCUS_HISTORY = 12
+const navigationKeys = new Set(['Tab', 'Shift', 'Control', 'Alt', 'Meta'])
 
 /**
- * Keeps the place of those who use a keyboard: when what has the focus goes away, is hidden or can no longer be used, the focus
- * returns to what was used before it, not merely passed by with Tab; at last to the stage, where the letters are keys. After a
- * click or a tap nobody is there to be called back.
+ * Restores keyboard focus when the focused element is removed, hidden or disabled. Focus returns to the element used
+ * most recently (tabbing past does not count), or else to the stage. A click or tap clears the history. Returns a
+ * cleanup function.
  */
-export function keepFocus(): () => void {
+export function installFocusRestorer(): () => void {
   let last: Element | undefined
-  /** Newest last. */
-  let used: readonly Element[] = []
-  let isPassing = false
-  const use = (place: Element) => {
-    used = [...used.filter((each) => each !== place), place].slice(-REMEMBERED)
+  /** Recently used elements, newest last. */
+  let recent: readonly Element[] = []
+  let isTabbing = false
+  const remember = (element: Element) => {
+    recent = [...recent.filter((other) => other !== element), element].slice(-MAX_FOCUS_HISTORY)
   }
-  const forget = () => {
+  const reset = () => {
     last = undefined
-    used = []
+    recent = []
   }
   const onKey = ({ key }: KeyboardEvent) => {
-    if (key === 'Tab') isPassing = true
-    if (passing.has(key)) return
-    isPassing = false
-    if (last && last === document.activeElement) use(last)
+    if (key === 'Tab') isTabbing = true
+    if (navigationKeys.has(key)) return
+    isTabbing = false
+    if (last && last === document.activeElement) remember(last)
   }
   const onFocus = ({ target }: FocusEvent) => {
     if (!(target instanceof Element)) return
-    if (!target.matches(':focus-visible')) return forget()
+    if (!target.matches(':focus-visible')) return reset()
     last = target
-    if (!isPassing) use(target)
+    if (!isTabbing) remember(target)
   }
   let frame = 0
   const restore = () => {
     frame = 0
     const { activeElement, body } = document
-    // A browser takes the focus from what is hidden or disabled only when it draws.
+    // Browsers blur a hidden or disabled element only at the next paint.
     const isElsewhere = activeElement !== last && activeElement !== body && activeElement !== null
     if (isElsewhere || !last || isUsable(last)) return
     const stage = document.querySelectorAll('.page-stage [tabindex="0"]')
-    for (const place of [...used.toReversed(), ...stage]) {
-      if (!isUsable(place) || !(place instanceof HTMLElement || place instanceof SVGElement)) continue
-      place.focus()
+    for (const element of [...recent.toReversed(), ...stage]) {
+      if (!isUsable(element) || !(element instanceof HTMLElement || element instanceof SVGElement)) continue
+      element.focus()
       return
     }
   }
-  // Whoever closes something may have a better place for it: they come first.
+  // Wait one frame, so that code that closes a panel can move the focus itself first.
   const observer = new MutationObserver(() => {
     frame ||= requestAnimationFrame(restore)
   })
@@ -53,17 +53,17 @@ export function keepFocus(): () => void {
     childList: true,
     attributeFilter: ['disabled', 'hidden', 'data-details'],
   })
-  const listening = new AbortController()
-  const options = { capture: true, signal: listening.signal }
+  const controller = new AbortController()
+  const options = { capture: true, signal: controller.signal }
   document.addEventListener('keydown', onKey, options)
   document.addEventListener('focusin', onFocus, options)
-  document.addEventListener('pointerdown', forget, options)
+  document.addEventListener('pointerdown', reset, options)
   return () => {
     observer.disconnect()
     cancelAnimationFrame(frame)
-    listening.abort()
+    controller.abort()
   }
 }
 
-const isUsable = (place: Element) =>
-  place.isConnected && !place.matches(':disabled') && place.checkVisibility({ visibilityProperty: true })
+const isUsable = (element: Element) =>
+  element.isConnected && !element.matches(':disabled') && element.checkVisibility({ visibilityProperty: true })

@@ -1,39 +1,37 @@
-import { escaped } from './escape-html.ts'
+import { escapeHtml } from './escape-html.ts'
 
-/** Rows of cells, as people copy them into a spreadsheet or open them with one. */
 export type Table = readonly (readonly string[])[]
 
-/**
- * What a spreadsheet takes for a formula, and runs, also in the wide forms of East Asian keyboards. (OWASP, "CSV Injection".) An
- * apostrophe makes it a text.
- */
-const asFormula = /^\p{C}*[=+\-@＝＋－＠]/u
-/** The same behind a sign that parts cells where somebody opens the file with other settings than ours: a blank is enough. */
-const asFormulaWithin = /([,;\n])(?="*[=+\-@＝＋－＠])/gu
+/** Matches the start of a spreadsheet formula, including full-width forms (OWASP, "CSV Injection"). */
+const formulaStart = /^\p{C}*[=+\-@＝＋－＠]/u
+/** Matches a formula after a character that a spreadsheet with other settings treats as a separator. */
+const formulaAfterSeparator = /([,;\n])(?="*[=+\-@＝＋－＠])/gu
 
-/** Of students' texts none is to do anything on the machine of whoever marks them. */
-export function harmless(cell: string): string {
-  const text = cell.trim().replaceAll(/\r\n?/g, '\n').replaceAll('\t', ' ').replaceAll(asFormulaWithin, '$1 ')
-  return asFormula.test(text) ? `'${text}` : text
+/** Prevents CSV injection by student text: puts an apostrophe, or a space within the cell, before any formula. */
+export function sanitizeCell(cell: string): string {
+  const text = cell.trim().replaceAll(/\r\n?/g, '\n').replaceAll('\t', ' ').replaceAll(formulaAfterSeparator, '$1 ')
+  return formulaStart.test(text) ? `'${text}` : text
 }
 
 /**
- * RFC 4180, with the mark by which Excel knows UTF-8. Where numbers have a comma, Excel expects a semicolon between cells; all others find
- * out. Every cell is quoted, so that no other sign parts it.
+ * Formats a table as CSV (RFC 4180), with a BOM so that Excel detects UTF-8. The default separator is `;` in locales
+ * with a decimal comma, as Excel expects. Every cell is quoted, so that no other character splits it.
  */
-export function csvOf(table: Table, separator = separatorHere()): string {
-  const lines = table.map((row) => row.map((cell) => `"${harmless(cell).replaceAll('"', '""')}"`).join(separator))
+export function tableToCsv(table: Table, separator = getLocaleSeparator()): string {
+  const lines = table.map((row) => row.map((cell) => `"${sanitizeCell(cell).replaceAll('"', '""')}"`).join(separator))
   return `\uFEFF${lines.join('\r\n')}\r\n`
 }
 
-const separatorHere = (): string => (new Intl.NumberFormat().format(1.5).includes(',') ? ';' : ',')
+const getLocaleSeparator = (): string => (new Intl.NumberFormat().format(1.5).includes(',') ? ';' : ',')
 
-/** On the clipboard a line break would begin another row. */
-const onOneLine = (cell: string): string => harmless(cell).replaceAll(/\s+/g, ' ')
+/** Sanitizes a cell and collapses its whitespace, because a pasted line break would start a new row. */
+const toSingleLine = (cell: string): string => sanitizeCell(cell).replaceAll(/\s+/g, ' ')
 
-export const textOf = (table: Table): string => table.map((row) => row.map(onOneLine).join('\t')).join('\n')
+export const tableToTsv = (table: Table): string => table.map((row) => row.map(toSingleLine).join('\t')).join('\n')
 
-export function htmlOf(table: Table): string {
-  const rows = table.map((row) => `<tr>${row.map((cell) => `<td>${escaped(onOneLine(cell))}</td>`).join('')}</tr>`)
+export function tableToHtml(table: Table): string {
+  const rows = table.map(
+    (row) => `<tr>${row.map((cell) => `<td>${escapeHtml(toSingleLine(cell))}</td>`).join('')}</tr>`,
+  )
   return `<table>${rows.join('')}</table>`
 }

@@ -1,4 +1,4 @@
-/** A text that the browser keeps, for this tab or for all. Where nothing may be kept, it lasts as long as the page. */
+/** Wraps one `localStorage` or `sessionStorage` key. Never throws: without storage, reads return `null`. */
 export const webStorageItem = (storage: 'sessionStorage' | 'localStorage', key: string) => ({
   read(): string | null {
     try {
@@ -7,19 +7,18 @@ export const webStorageItem = (storage: 'sessionStorage' | 'localStorage', key: 
       return null
     }
   },
-  /** Undefined: nothing is kept any more. */
+  /** Stores `text`, or removes the key if `text` is `undefined`. */
   write(text: string | undefined): void {
     try {
       if (text === undefined) globalThis[storage].removeItem(key)
       else globalThis[storage].setItem(key, text)
     } catch {
-      // Private windows and full disks.
+      // Storage can fail in private windows or when the quota is exceeded.
     }
   },
 })
 
-/** Undefined for what is damaged, or not there. */
-export function fromJson(text: string | null): unknown {
+export function tryParseJson(text: string | null): unknown {
   try {
     return text === null ? undefined : JSON.parse(text)
   } catch {

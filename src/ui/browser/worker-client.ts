@@ -1,29 +1,29 @@
 import { wrap, type Remote } from 'comlink'
 
-/** A worker whose functions the page calls as if they were its own. */
+/** A Comlink proxy for a Web Worker, with error handling. */
 export interface WorkerClient<Api> {
   readonly api: Remote<Api>
-  /** What the call comes to; rejects where the worker dies over it, or could not be had at all. */
-  readonly guard: <Result>(called: Promise<Result>) => Promise<Result>
-  /** At once: nothing that was called comes to anything. */
+  /** Awaits a call to `api`. Rejects if the worker crashes or fails to load; the call alone would hang. */
+  readonly guard: <Result>(call: Promise<Result>) => Promise<Result>
+  /** Stops the worker immediately. Pending calls never settle. */
   readonly terminate: () => void
 }
 
-/** One for each core, and no more than `most`. */
-export const getWorkerCount = (most: number): number => Math.min(navigator.hardwareConcurrency || 1, most)
+/** Returns the number of workers to start: one per CPU core, at most `max`. */
+export const getWorkerCount = (max: number): number => Math.min(navigator.hardwareConcurrency || 1, max)
 
 export function createWorkerClient<Api>(worker: Worker): WorkerClient<Api> {
-  const death = new Promise<never>((_, reject) => {
+  const failure = new Promise<never>((_, reject) => {
     worker.addEventListener('error', (event) => {
       event.preventDefault()
       reject(new Error(event.message))
     })
   })
-  // Whoever awaits something hears of it.
-  death.catch(() => undefined)
+  // Avoid an unhandled rejection. Callers get the error through `guard`.
+  failure.catch(() => undefined)
   return {
     api: wrap<Api>(worker),
-    guard: (called) => Promise.race([called, death]),
+    guard: (call) => Promise.race([call, failure]),
     terminate: () => worker.terminate(),
   }
 }

@@ -1,6 +1,6 @@
 import type { ComponentProps } from 'react'
 
-const looks = {
+const variants = {
   filled: 'bg-ink text-bg font-semibold rounded-card px-4',
   outline: 'border-[1.5px] border-border rounded-pill px-4 font-semibold hover:border-ink',
   quiet: 'rounded-card px-3 font-semibold hover:bg-panel',
@@ -8,14 +8,14 @@ const looks = {
   bare: 'rounded-card px-2',
 } as const
 
-type ButtonProps = ComponentProps<'button'> & { look?: keyof typeof looks }
+type ButtonProps = ComponentProps<'button'> & { variant?: keyof typeof variants }
 
-/** At least 44 px high and wide, as a finger needs; its words are on one line unless that is wider than what it stands in. */
-export function Button({ look = 'quiet', className = '', ...rest }: ButtonProps) {
+/** A button with a touch target of at least 44 × 44 px. Its label wraps only if it is wider than the container. */
+export function Button({ variant = 'quiet', className = '', ...rest }: ButtonProps) {
   return (
     <button
       type="button"
-      className={`inline-flex min-h-11 max-w-full min-w-11 shrink-0 items-center justify-center gap-2 disabled:opacity-50 ${looks[look]} ${className}`}
+      className={`inline-flex min-h-11 max-w-full min-w-11 shrink-0 items-center justify-center gap-2 disabled:opacity-50 ${variants[variant]} ${className}`}
       {...rest}
     />
   )

@@ -1,28 +1,27 @@
-interface TicksProps {
+interface CheckboxGroupProps {
   readonly label: string
   readonly isLabelHidden?: boolean
-  readonly choices: readonly { readonly value: string; readonly label: string }[]
-  readonly chosen: readonly string[]
-  /** In the order of the choices. */
-  readonly onChosen: (values: readonly string[]) => void
+  readonly options: readonly { readonly value: string; readonly label: string }[]
+  readonly selected: readonly string[]
+  /** Called with the selected values, in the order of `options`. */
+  readonly onChange: (values: readonly string[]) => void
 }
 
-/** As many of these as one likes. */
-export function CheckboxGroup({ label, isLabelHidden = false, choices, chosen, onChosen }: TicksProps) {
-  const tick = (value: string, isChosen: boolean) =>
-    onChosen(choices.map((each) => each.value).filter((each) => (each === value ? isChosen : chosen.includes(each))))
+export function CheckboxGroup({ label, isLabelHidden = false, options, selected, onChange }: CheckboxGroupProps) {
+  const toggle = (value: string, isChecked: boolean) =>
+    onChange(options.map((item) => item.value).filter((item) => (item === value ? isChecked : selected.includes(item))))
   return (
     <fieldset className="grid grid-cols-2 gap-x-4">
       <legend className={isLabelHidden ? 'sr-only' : 'text-14'}>{label}</legend>
-      {choices.map((choice) => (
-        <label key={choice.value} className="flex min-h-11 items-center gap-3">
+      {options.map((option) => (
+        <label key={option.value} className="flex min-h-11 items-center gap-3">
           <input
             type="checkbox"
             className="size-5"
-            checked={chosen.includes(choice.value)}
-            onChange={({ target }) => tick(choice.value, target.checked)}
+            checked={selected.includes(option.value)}
+            onChange={({ target }) => toggle(option.value, target.checked)}
           />
-          {choice.label}
+          {option.label}
         </label>
       ))}
     </fieldset>

@@ -1,20 +1,20 @@
 import type { ReactNode } from 'react'
 import { create } from 'zustand'
 
-interface FoldProps {
-  readonly id: FoldId
+interface CollapsibleProps {
+  readonly id: CollapsibleId
   readonly title: string
   readonly children: ReactNode
 }
 
-/** What few need: a line, and behind it what is only worked out while it is open. */
-export function Collapsible({ id, title, children }: FoldProps) {
-  const isOpen = useFolds(({ open }) => open.has(id))
+/** A collapsible section whose children are rendered only while it is open. */
+export function Collapsible({ id, title, children }: CollapsibleProps) {
+  const isOpen = useOpenSections(({ open }) => open.has(id))
   return (
     <details
       open={isOpen}
       className="border-t border-line"
-      onToggle={({ currentTarget }) => fold(id, currentTarget.open)}
+      onToggle={({ currentTarget }) => setCollapsibleOpen(id, currentTarget.open)}
     >
       <summary className="min-h-11 cursor-pointer content-center text-14 font-semibold text-muted">{title}</summary>
       {isOpen && <div className="pt-1 pb-4">{children}</div>}
@@ -22,8 +22,7 @@ export function Collapsible({ id, title, children }: FoldProps) {
   )
 }
 
-/** What can be folded away in the panel. */
-type FoldId =
+type CollapsibleId =
   | 'entries'
   | 'promises'
   | 'flights'
@@ -37,10 +36,10 @@ type FoldId =
   | 'anomalies'
   | 'hosts'
 
-/** What is open stays so while another tab is looked at. */
-const useFolds = create<{ readonly open: ReadonlySet<FoldId> }>()(() => ({ open: new Set() }))
+/** Ids of the open sections. Global, so that they stay open when the user switches tabs. */
+const useOpenSections = create<{ readonly open: ReadonlySet<CollapsibleId> }>()(() => ({ open: new Set() }))
 
-export const fold = (id: FoldId, isOpen: boolean): void =>
-  useFolds.setState(({ open }) => ({
-    open: new Set(isOpen ? [...open, id] : [...open].filter((each) => each !== id)),
+export const setCollapsibleOpen = (id: CollapsibleId, isOpen: boolean): void =>
+  useOpenSections.setState(({ open }) => ({
+    open: new Set(isOpen ? [...open, id] : [...open].filter((other) => other !== id)),
   }))

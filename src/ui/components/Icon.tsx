@@ -1,5 +1,5 @@
-/** Line icons on a 24-unit square, drawn in the text's colour; what they mean is said by the control they sit in. */
-const lines = {
+/** Outline icons on a 24 × 24 grid, drawn in the text colour. Decorative: the enclosing control has the label. */
+const strokePaths = {
   back: 'M6 5v14M19 5.5v13L9 12z',
   forward: 'M18 5v14M5 5.5v13L15 12z',
   close: 'M6 6l12 12M18 6L6 18',
@@ -31,7 +31,7 @@ const lines = {
   ask: 'M4 5h16v11h-8.5L7 20v-4H4z',
   settings: 'M4 7h9M17 7h3M13 7a2 2 0 104 0 2 2 0 10-4 0M4 17h3M11 17h9M7 17a2 2 0 104 0 2 2 0 10-4 0',
 } as const
-const solids = {
+const fillPaths = {
   play: 'M8 4.8v14.4L19.5 12z',
   pause: 'M7 5h3.6v14H7zM13.4 5H17v14h-3.6z',
   grip: 'M7.5 5h3v3h-3zM13.5 5h3v3h-3zM7.5 10.5h3v3h-3zM13.5 10.5h3v3h-3zM7.5 16h3v3h-3zM13.5 16h3v3h-3z',
@@ -39,7 +39,7 @@ const solids = {
   octagon: 'M7.9 2h8.2L22 7.9v8.2L16.1 22H7.9L2 16.1V7.9z',
 } as const
 
-export type IconName = keyof typeof lines | keyof typeof solids
+export type IconName = keyof typeof strokePaths | keyof typeof fillPaths
 
 interface IconProps {
   readonly name: IconName
@@ -48,7 +48,7 @@ interface IconProps {
 }
 
 export function Icon({ name, size = 20, className = '' }: IconProps) {
-  const solid = name in solids
+  const isFilled = name in fillPaths
   return (
     <svg
       aria-hidden="true"
@@ -56,30 +56,28 @@ export function Icon({ name, size = 20, className = '' }: IconProps) {
       width={size}
       height={size}
       className={`shrink-0 ${className}`}
-      fill={solid || name === 'back' || name === 'forward' ? 'currentColor' : 'none'}
-      stroke={solid ? 'none' : 'currentColor'}
+      fill={isFilled || name === 'back' || name === 'forward' ? 'currentColor' : 'none'}
+      stroke={isFilled ? 'none' : 'currentColor'}
       strokeWidth="2"
       strokeLinecap="round"
       strokeLinejoin="round"
     >
-      <path d={solid ? solids[name as keyof typeof solids] : lines[name as keyof typeof lines]} />
+      <path d={isFilled ? fillPaths[name as keyof typeof fillPaths] : strokePaths[name as keyof typeof strokePaths]} />
     </svg>
   )
 }
 
-/** The octagon of a violated promise, with its exclamation mark. */
-export function Octagon({ size = 32 }: { size?: number }) {
+export function ViolationIcon({ size = 32 }: { size?: number }) {
   return (
     <svg aria-hidden="true" viewBox="0 0 24 24" width={size} height={size} className="shrink-0">
-      <path d={solids.octagon} fill="var(--lost)" />
+      <path d={fillPaths.octagon} fill="var(--lost)" />
       <path d="M12 6.5v6.5" stroke="var(--bg)" strokeWidth="2.6" strokeLinecap="round" />
       <circle cx="12" cy="16.8" r="1.5" fill="var(--bg)" />
     </svg>
   )
 }
 
-/** The crack: the mark of the program, and of every partition. */
-export function Mark({ size = 25 }: { size?: number }) {
+export function Logo({ size = 25 }: { size?: number }) {
   return (
     <svg aria-hidden="true" viewBox="0 0 24 24" width={size} height={size} className="shrink-0">
       <rect width="24" height="24" rx="6" fill="var(--ink)" />

@@ -1,15 +1,14 @@
 import { createContext, useContext, type ReactNode } from 'react'
 
-/** Whether sections are in a drawer, whose title is a heading above theirs. */
+/** True inside a drawer, where section headings are one level below the drawer's title. */
 export const DrawerContext = createContext(false)
 
-/** A heading and what belongs to it, in a column of such. */
 export function Section({ title, children }: { title: string; children: ReactNode }) {
   const isInDrawer = useContext(DrawerContext)
-  const look = 'mb-2 text-14 font-semibold text-muted'
+  const headingClass = 'mb-2 text-14 font-semibold text-muted'
   return (
     <section className="mb-8">
-      {isInDrawer ? <h3 className={look}>{title}</h3> : <h2 className={look}>{title}</h2>}
+      {isInDrawer ? <h3 className={headingClass}>{title}</h3> : <h2 className={headingClass}>{title}</h2>}
       {children}
     </section>
   )

@@ -1,37 +1,35 @@
 import { useId, type Ref } from 'react'
 
-interface FieldProps {
+interface TextAreaProps {
   readonly label: string
   readonly hint?: string | undefined
-  /** What is wrong with it. */
-  readonly problem?: string | undefined
+  readonly error?: string | undefined
   readonly maxLength?: number | undefined
   readonly value: string
   readonly onChange: (value: string) => void
-  readonly field?: Ref<HTMLTextAreaElement>
+  readonly inputRef?: Ref<HTMLTextAreaElement>
 }
 
-export const box =
+export const textFieldClass =
   'w-full rounded-cell border-[1.5px] border-border bg-bg px-3 text-16 text-ink aria-invalid:border-lost'
 
-/** A text of any length, as high as what is written in it. */
-export function TextArea({ label, hint, problem, maxLength, value, onChange, field }: FieldProps) {
+export function TextArea({ label, hint, error, maxLength, value, onChange, inputRef }: TextAreaProps) {
   const id = useId()
-  const told = [hint !== undefined && `${id}-hint`, problem !== undefined && `${id}-problem`]
+  const describedBy = [hint !== undefined && `${id}-hint`, error !== undefined && `${id}-problem`]
   return (
     <div>
       <label htmlFor={id} className="mb-1 block text-14 font-semibold">
         {label}
       </label>
       <textarea
-        ref={field}
+        ref={inputRef}
         id={id}
         maxLength={maxLength}
-        aria-invalid={problem !== undefined}
-        aria-describedby={told.filter(Boolean).join(' ') || undefined}
-        // Where the browser does not fit it to what is written.
+        aria-invalid={error !== undefined}
+        aria-describedby={describedBy.filter(Boolean).join(' ') || undefined}
+        // Fallback for browsers without `field-sizing`.
         rows={3}
-        className={`${box} field-sizing-content min-h-11 resize-none py-2`}
+        className={`${textFieldClass} field-sizing-content min-h-11 resize-none py-2`}
         value={value}
         onChange={(event) => onChange(event.target.value)}
       />
@@ -40,12 +38,12 @@ export function TextArea({ label, hint, problem, maxLength, value, onChange, fie
           {hint}
         </p>
       )}
-      {problem !== undefined && <Problem id={`${id}-problem`} text={problem} />}
+      {error !== undefined && <FieldError id={`${id}-problem`} text={error} />}
     </div>
   )
 }
 
-export const Problem = ({ id, text }: { id: string; text: string }) => (
+export const FieldError = ({ id, text }: { id: string; text: string }) => (
   <p id={id} className="text-14 font-semibold text-lost">
     {text}
   </p>

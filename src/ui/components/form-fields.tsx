@@ -1,56 +1,53 @@
 import { useId, useState } from 'react'
-import { KnobRow } from './knobs/Knobs.tsx'
+import { KnobRow } from './knobs/ProtocolKnobs.tsx'
 
-/** As wide as so many letters, whatever their size. */
-const box =
+const inputClass =
   'h-11 w-full min-w-0 max-w-[calc(16*var(--text-14))] rounded-cell border-[1.5px] border-border bg-bg px-3 text-14'
-const row = 'flex flex-wrap items-center justify-between gap-3 border-b border-line py-2 text-14'
+const rowClass = 'flex flex-wrap items-center justify-between gap-3 border-b border-line py-2 text-14'
 
 interface FieldProps {
   readonly label: string
   readonly value: string
-  readonly onValue: (value: string) => void
+  readonly onChange: (value: string) => void
 }
 
 interface TextFieldProps extends FieldProps {
-  /** What could be meant. */
-  readonly offered?: readonly string[]
+  readonly suggestions?: readonly string[]
   readonly placeholder?: string
 }
 
-/** Taken over when it is left or Enter is pressed. What is refused stays to be mended. */
-export const TextField = (props: TextFieldProps) => <Typed key={props.value} {...props} />
+/** A text field that commits on blur or Enter. Rejected text stays in the field, so that the user can fix it. */
+export const TextField = (props: TextFieldProps) => <TextFieldInput key={props.value} {...props} />
 
-function Typed({ label, value, onValue, offered, ...rest }: TextFieldProps) {
+function TextFieldInput({ label, value, onChange, suggestions, ...rest }: TextFieldProps) {
   const id = useId()
-  // Undefined: as it is.
-  const [typed, setTyped] = useState<string>()
-  const text = typed ?? value
+  const [draft, setDraft] = useState<string>()
+  const text = draft ?? value
   const commit = () => {
-    if (text.trim() !== value) onValue(text.trim())
-    if (text.trim() === '') setTyped(undefined)
+    if (text.trim() !== value) onChange(text.trim())
+    if (text.trim() === '') setDraft(undefined)
   }
   return (
-    <div className={row}>
+    <div className={rowClass}>
       <label htmlFor={id} className="shrink-0">
         {label}
       </label>
       <input
         id={id}
         autoComplete="off"
-        className={box}
+        className={inputClass}
         value={text}
-        onChange={(event) => setTyped(event.target.value)}
+        onChange={(event) => setDraft(event.target.value)}
         onBlur={commit}
         onKeyDown={(event) => event.key === 'Enter' && commit()}
-        // With one it is another kind of field to those who listen.
-        list={offered && `${id}-offered`}
+        // Set only if there are suggestions, because `list` makes screen readers announce a combobox.
+        list={suggestions && `${id}-offered`}
         {...rest}
       />
-      {offered && (
+      {suggestions && (
         <datalist id={`${id}-offered`}>
-          {offered.map((each) => (
-            <option key={each}>{each}</option>
+          {suggestions.map((suggestion) => (
+            <option key={suggestion}>{suggestion}</option>
           ))}
         </datalist>
       )}
@@ -58,14 +55,14 @@ function Typed({ label, value, onValue, offered, ...rest }: TextFieldProps) {
   )
 }
 
-interface ChoiceProps extends FieldProps {
+interface SelectRowProps extends FieldProps {
   readonly choices: readonly { readonly value: string; readonly label: string }[]
 }
 
-export const Choice = ({ label, value, onValue, choices }: ChoiceProps) => (
-  <label className={row}>
+export const SelectRow = ({ label, value, onChange, choices }: SelectRowProps) => (
+  <label className={rowClass}>
     <span className="shrink-0">{label}</span>
-    <select className={box} value={value} onChange={(event) => onValue(event.target.value)}>
+    <select className={inputClass} value={value} onChange={(event) => onChange(event.target.value)}>
       {choices.map((choice) => (
         <option key={choice.value} value={choice.value}>
           {choice.label}
@@ -75,7 +72,7 @@ export const Choice = ({ label, value, onValue, choices }: ChoiceProps) => (
   </label>
 )
 
-const MS_MAX = 3_600_000
+const MAX_MS = 3_600_000
 
 interface NumberRowProps {
   readonly label: string
@@ -83,16 +80,15 @@ interface NumberRowProps {
   readonly value: number
   readonly min?: number
   readonly max?: number
-  readonly onValue: (value: number) => void
+  readonly onChange: (value: number) => void
 }
 
-/** A number with its unit, as knobs have them. */
-export function NumberRow({ label, unit, value, min = 0, max = MS_MAX, onValue }: NumberRowProps) {
+export function NumberRow({ label, unit, value, min = 0, max = MAX_MS, onChange }: NumberRowProps) {
   return (
     <KnobRow
       knob={{ kind: 'number', default: value, label, min, max, ...(unit !== undefined && { unit }) }}
       value={value}
-      onChange={(next) => onValue(Number(next))}
+      onChange={(next) => onChange(Number(next))}
     />
   )
 }
@@ -101,16 +97,15 @@ interface RangeRowProps {
   readonly label: string
   readonly unit: string
   readonly value: readonly [number, number]
-  readonly onValue: (value: readonly [number, number]) => void
+  readonly onChange: (value: readonly [number, number]) => void
 }
 
-/** At least, at most. */
-export function RangeRow({ label, unit, value, onValue }: RangeRowProps) {
+export function RangeRow({ label, unit, value, onChange }: RangeRowProps) {
   return (
     <KnobRow
-      knob={{ kind: 'range', default: value, label, unit, min: 0, max: MS_MAX }}
+      knob={{ kind: 'range', default: value, label, unit, min: 0, max: MAX_MS }}
       value={value}
-      onChange={(next) => onValue(next as readonly [number, number])}
+      onChange={(next) => onChange(next as readonly [number, number])}
     />
   )
 }

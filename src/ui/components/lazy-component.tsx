@@ -1,59 +1,59 @@
 import { useEffect, useLayoutEffect, useRef, useState, type ComponentType, type ReactNode } from 'react'
 import { useUi } from '../state/ui-store.ts'
 import { strings } from '../strings.ts'
-import { expectPart } from '../browser/prerender-handoff.ts'
+import { markPagePartLoading } from '../browser/prerender-handoff.ts'
 import { ErrorBoundary } from './error-boundary/ErrorBoundary.tsx'
-import { strings as views } from './error-boundary/strings.ts'
+import { strings as viewNames } from './error-boundary/strings.ts'
 
-interface Shown {
-  /** What stands in its place until it is there. */
+interface LazyProps {
   readonly fallback?: ReactNode
 }
 
-/** `load`: in time, so that it is there at once; where that fails, it is tried again when it is shown. */
-type Lazy<Props> = ComponentType<Props & Shown> & { readonly load: () => void }
+/** A lazily loaded component. `load` preloads it; if that fails, the first render tries again. */
+type LazyComponent<Props> = ComponentType<Props & LazyProps> & { readonly load: () => void }
 
 /**
- * A component from a file of its own that loads when it is first shown, or earlier. The page is not ready before it is there. React's
- * `lazy` would show what has come up to 300 ms later, so that nothing flickers: here nothing does. What `views` names fails alone.
+ * Creates a component that loads its module on first render, and keeps the page from being ready until then. Unlike
+ * `React.lazy`, it renders as soon as the module arrives, without the Suspense delay of up to 300 ms. Components listed
+ * in `viewNames` get their own error boundary.
  */
-export function lazily<Name extends string, Props extends object>(
-  loadFile: () => Promise<Readonly<Record<Name, ComponentType<Props>>>>,
+export function lazyComponent<Name extends string, Props extends object>(
+  loadModule: () => Promise<Readonly<Record<Name, ComponentType<Props>>>>,
   name: Name,
-): Lazy<Props> {
-  let Part: ComponentType<Props> | undefined
+): LazyComponent<Props> {
+  let Loaded: ComponentType<Props> | undefined
   const load = async () => {
-    Part = (await loadFile())[name]
+    Loaded = (await loadModule())[name]
   }
-  function Lazily({ fallback, ...props }: Props & Shown) {
-    const [, setThere] = useState(Part !== undefined)
-    const bring = async () => {
+  function Lazy({ fallback, ...props }: Props & LazyProps) {
+    const [, setLoaded] = useState(Loaded !== undefined)
+    const loadAndRender = async () => {
       try {
         await load()
-        setThere(true)
+        setLoaded(true)
       } catch {
-        const again = { label: strings.tryAgain(), go: () => void bring() }
-        useUi.getState().notify({ text: strings.partMissing(), actions: [again] })
+        const retry = { label: strings.tryAgain(), onClick: () => void loadAndRender() }
+        useUi.getState().setNotice({ text: strings.chunkLoadFailed(), actions: [retry] })
       }
     }
-    if (!Part) return <Missing bring={bring}>{fallback}</Missing>
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- what is left of them is the part's own
-    const part = <Part {...(props as unknown as Props)} />
-    return isView(name) ? <ErrorBoundary view={name}>{part}</ErrorBoundary> : part
+    if (!Loaded) return <Pending loadAndRender={loadAndRender}>{fallback}</Pending>
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the remaining props are the component's own
+    const element = <Loaded {...(props as unknown as Props)} />
+    return isView(name) ? <ErrorBoundary view={name}>{element}</ErrorBoundary> : element
   }
-  return Object.assign(Lazily, { load: () => void load().catch(() => {}) })
+  return Object.assign(Lazy, { load: () => void load().catch(() => {}) })
 }
 
-const isView = (name: string): name is keyof typeof views => Object.hasOwn(views, name)
+const isView = (name: string): name is keyof typeof viewNames => Object.hasOwn(viewNames, name)
 
-function Missing({ bring, children }: { bring: () => Promise<void>; children: ReactNode }) {
-  const arrived = useRef<() => void>(undefined)
+function Pending({ loadAndRender, children }: { loadAndRender: () => Promise<void>; children: ReactNode }) {
+  const markLoaded = useRef<() => void>(undefined)
   useLayoutEffect(() => {
-    arrived.current = expectPart()
-    void bring()
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- once
+    markLoaded.current = markPagePartLoading()
+    void loadAndRender()
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- runs only on mount
   }, [])
-  // On a busy machine a frame may come before the effects: a part is there when it hears its keys, not when it is seen.
-  useEffect(() => () => arrived.current?.(), [])
+  // Report readiness in an effect, when key listeners are attached. On a busy machine the paint may come earlier.
+  useEffect(() => () => markLoaded.current?.(), [])
   return children
 }

@@ -1,5 +1,5 @@
-/** Rows are told apart by what they say; of equal ones, the first, the second, … */
-export function keysOf(texts: readonly string[]): readonly string[] {
+/** Returns a React key for each text: the text followed by its occurrence number. */
+export function toUniqueKeys(texts: readonly string[]): readonly string[] {
   const counts = new Map<string, number>()
   return texts.map((text) => {
     const count = (counts.get(text) ?? 0) + 1

@@ -6,10 +6,10 @@ export const strings = defineStrings('kit', {
   historyFile: 'History file',
   viewFailed: '{view} cannot be shown. You can go on with the rest, and your run is untouched.',
   tryAgain: 'Try again',
-  closeIt: 'Close',
+  closeView: 'Close',
   pageFailed: 'Faultline has stopped working.',
   pageFailedHint:
     'What this browser has kept of your work is safe. Load the page again to go on; if it stops again, begin afresh and look under More → Saved work.',
-  loadAgain: 'Load the page again',
-  beginAfresh: 'Begin afresh',
+  reload: 'Load the page again',
+  startOver: 'Begin afresh',
 })

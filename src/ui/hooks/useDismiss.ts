@@ -2,30 +2,30 @@ import { useEffect, type RefObject } from 'react'
 
 import { useStableCallback } from './useStableCallback.ts'
 
-/** What was opened last is the first that Escape closes. */
-const open: object[] = []
+/** Open menus and panels, oldest first. Escape closes only the last one. */
+const openStack: object[] = []
 
-/** Closes what is open on Escape wherever the focus is, and, unless it is to stay, when something outside is pointed at or focused. */
+/** Calls `close` on Escape and, unless `ignoreOutside` is set, on a click or focus outside the element. */
 export function useDismiss(
-  box: RefObject<HTMLElement | null>,
+  ref: RefObject<HTMLElement | null>,
   isOpen: boolean,
   close: () => void,
-  stays = false,
+  ignoreOutside = false,
 ): void {
   const onEscape = useStableCallback((event: KeyboardEvent) => {
-    if (event.key !== 'Escape' || open.at(-1) !== box) return
+    if (event.key !== 'Escape' || openStack.at(-1) !== ref) return
     event.stopPropagation()
-    // The browser would close what takes the whole page along with it.
+    // Otherwise the browser would also close an enclosing modal dialog.
     event.preventDefault()
     close()
   })
   const onOutside = useStableCallback((event: Event) => {
-    const isInside = !(event.target instanceof Node) || box.current?.contains(event.target)
-    if (!stays && isInside === false) close()
+    const isInside = !(event.target instanceof Node) || ref.current?.contains(event.target)
+    if (!ignoreOutside && isInside === false) close()
   })
   useEffect(() => {
     if (!isOpen) return undefined
-    open.push(box)
+    openStack.push(ref)
     const controller = new AbortController()
     const options = { capture: true, signal: controller.signal }
     document.addEventListener('keydown', onEscape, options)
@@ -33,7 +33,7 @@ export function useDismiss(
     document.addEventListener('focusin', onOutside, options)
     return () => {
       controller.abort()
-      open.splice(open.indexOf(box), 1)
+      openStack.splice(openStack.indexOf(ref), 1)
     }
-  }, [box, isOpen, onEscape, onOutside])
+  }, [ref, isOpen, onEscape, onOutside])
 }

@@ -1,6 +1,6 @@
 import { useMemo, useSyncExternalStore } from 'react'
 
-/** Whether a media query matches, and again when that changes. Asked once: views render many times a second. */
+/** Returns whether a media query matches. `matchMedia` is memoized because views render many times per second. */
 export function useMediaQuery(query: string): boolean {
   const { subscribe, matches } = useMemo(() => {
     const media = matchMedia(query)

@@ -1,25 +1,25 @@
 import { useEffect, useState } from 'react'
 
 /**
- * Gives the focus back to where it was, when what took it has gone. Whoever closed it by a click or a tap is not called back: the
- * letters are for the stage again.
+ * Returns the focus to the previously focused element on unmount. Does nothing after a click or tap, so that letter
+ * shortcuts go to the stage again.
  */
 export function useReturnFocus(): void {
-  // Before anything inside takes it.
-  const [before] = useState(() => document.activeElement)
+  // Read during the first render, before a child takes the focus.
+  const [previous] = useState(() => document.activeElement)
   useEffect(() => {
-    let isPointing = false
-    const onUse = ({ type }: Event): void => {
-      isPointing = type === 'pointerdown'
+    let wasPointer = false
+    const onInput = ({ type }: Event): void => {
+      wasPointer = type === 'pointerdown'
     }
-    addEventListener('keydown', onUse, { capture: true })
-    addEventListener('pointerdown', onUse, { capture: true })
+    addEventListener('keydown', onInput, { capture: true })
+    addEventListener('pointerdown', onInput, { capture: true })
     return () => {
-      removeEventListener('keydown', onUse, { capture: true })
-      removeEventListener('pointerdown', onUse, { capture: true })
+      removeEventListener('keydown', onInput, { capture: true })
+      removeEventListener('pointerdown', onInput, { capture: true })
       const isLost = document.activeElement === null || document.activeElement === document.body
-      if (isPointing || !isLost || !before?.isConnected) return
-      if (before instanceof HTMLElement || before instanceof SVGElement) before.focus()
+      if (wasPointer || !isLost || !previous?.isConnected) return
+      if (previous instanceof HTMLElement || previous instanceof SVGElement) previous.focus()
     }
-  }, [before])
+  }, [previous])
 }

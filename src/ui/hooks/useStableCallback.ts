@@ -1,6 +1,6 @@
 import { useCallback, useLayoutEffect, useRef } from 'react'
 
-/** A function that stays the same and always runs the newest `handler`; for listeners, never while rendering. */
+/** Returns a stable function that always calls the latest `handler`. For listeners; do not call it during render. */
 export function useStableCallback<Args extends readonly unknown[], Result>(
   handler: (...args: Args) => Result,
 ): (...args: Args) => Result {

@@ -3,27 +3,26 @@ import { useRef, useState, type RefObject } from 'react'
 interface MenuState {
   readonly isOpen: boolean
   readonly setOpen: (isOpen: boolean) => void
-  /** Around the menu's button, which has the focus once the menu is closed. */
-  readonly box: RefObject<HTMLDivElement | null>
-  /** What choosing an entry does. */
-  readonly choose: (go: () => void) => () => void
+  /** Wraps the menu button, which gets the focus when the menu closes. */
+  readonly wrapperRef: RefObject<HTMLDivElement | null>
+  readonly choose: (action: () => void) => () => void
 }
 
-const LATER_MS = 400
+const REFOCUS_TIMEOUT_MS = 400
 
-/** A menu over the stage: once something was chosen, the keys are the run's again. */
+/** Manages a menu over the stage. After a choice it blurs the menu button, so that keys control the player again. */
 export function useStageMenu(): MenuState {
   const [isOpen, setOpen] = useState(false)
-  const box = useRef<HTMLDivElement>(null)
-  const choose = (go: () => void) => () => {
+  const wrapperRef = useRef<HTMLDivElement>(null)
+  const choose = (action: () => void) => () => {
     setOpen(false)
-    // The menu gives the focus back to its button, soon or a little later; once, since what was opened may be closed as soon.
-    const options = { signal: AbortSignal.timeout(LATER_MS), once: true }
-    box.current?.addEventListener('focusin', ({ target }) => (target as HTMLElement).blur(), options)
+    // The menu refocuses its button, possibly with a delay. Blur only once: a panel that closes may refocus it too.
+    const options = { signal: AbortSignal.timeout(REFOCUS_TIMEOUT_MS), once: true }
+    wrapperRef.current?.addEventListener('focusin', ({ target }) => (target as HTMLElement).blur(), options)
     requestAnimationFrame(() => {
-      if (box.current?.contains(document.activeElement)) (document.activeElement as HTMLElement).blur()
-      go()
+      if (wrapperRef.current?.contains(document.activeElement)) (document.activeElement as HTMLElement).blur()
+      action()
     })
   }
-  return { isOpen, setOpen, box, choose }
+  return { isOpen, setOpen, wrapperRef, choose }
 }

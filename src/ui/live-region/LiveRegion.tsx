@@ -14,115 +14,119 @@ import type { Timeline } from '../../core/engine/timeline.ts'
 import { getNodeView } from '../../view-model/scene/protocol-view-cache.ts'
 import { formatRole } from '../../view-model/scene/node-model.ts'
 
-const DIGEST_EVERY_MS = 1000
-const MOST_SENTENCES = 3
-/** Of more than these only what is worth telling is said. */
-const MOST_EVENTS = 12
+const DIGEST_INTERVAL_MS = 1000
+const MAX_SENTENCES = 3
+/** Above this number of events, only the notable ones are announced. */
+const MAX_EVENTS = 12
 
-/** Tells what happens to those who do not see it: every event while stepping, a digest a second at most while playing. */
+/** Announces the run to screen readers: every event while stepping, at most one summary per second while playing. */
 export function LiveRegion() {
   const player = usePlayer()
   const region = useRef<HTMLOutputElement>(null)
   useEffect(() => {
-    const say = (text: string) => {
+    const announce = (text: string) => {
       if (region.current && text !== '') region.current.textContent = text
     }
-    // What was said of another run is not so of this one.
+    // Clear the announcement of the previous run.
     if (region.current) region.current.textContent = ''
-    let count = countOf(player)
-    let broken = brokenOf(player)
-    const verdicts = (isBack = false) => {
-      const before = broken
-      broken = brokenOf(player)
-      return changeText(before, broken, isBack)
+    let count = getTraceCount(player)
+    let violations = getViolations(player)
+    const describeChanges = (isRewind = false) => {
+      const before = violations
+      violations = getViolations(player)
+      return describeViolationChanges(before, violations, isRewind)
     }
-    let saidAt = 0
+    let announcedAt = 0
     const onFrame = () => {
       const { status } = player.getState()
-      if (status === 'playing' && performance.now() - saidAt < DIGEST_EVERY_MS) return
+      if (status === 'playing' && performance.now() - announcedAt < DIGEST_INTERVAL_MS) return
       const before = count
-      count = countOf(player)
+      count = getTraceCount(player)
       if (count === before) return
-      // A question and the end are said as they come.
+      // Questions and the end of the run are announced by `onChange`.
       if (status !== 'playing' && status !== 'paused') return
-      const news = count > before ? newsBetween(player, before, count, status === 'playing') : placeText(player)
-      say(`${news} ${verdicts(count < before)}`.trim())
-      saidAt = performance.now()
+      const text =
+        count > before ? describeEvents(player, before, count, status === 'playing') : describePosition(player)
+      announce(`${text} ${describeChanges(count < before)}`.trim())
+      announcedAt = performance.now()
     }
-    let isOver = player.getState().status === 'ended'
+    let hasEnded = player.getState().status === 'ended'
     const onChange = () => {
       const { status, stop } = player.getState()
-      // Played on past its end, it has not ended.
-      if (isOver && status === 'playing' && region.current) region.current.textContent = ''
-      isOver = status === 'ended'
-      if (status === 'asking' && stop) say(questionOf(stop.stop))
-      if (status === 'ended') say(`${strings.ended()} ${placeText(player)} ${verdicts()}`.trim())
+      // Clear the "ended" message when playback continues past the end.
+      if (hasEnded && status === 'playing' && region.current) region.current.textContent = ''
+      hasEnded = status === 'ended'
+      if (status === 'asking' && stop) announce(describeStop(stop.stop))
+      if (status === 'ended') announce(`${strings.ended()} ${describePosition(player)} ${describeChanges()}`.trim())
     }
-    const stops = [player.onFrame(onFrame), player.subscribe(onChange)]
-    return () => stops.forEach((stop) => stop())
+    const unsubscribes = [player.onFrame(onFrame), player.subscribe(onChange)]
+    return () => unsubscribes.forEach((unsubscribe) => unsubscribe())
   }, [player])
   return <output ref={region} className="sr-only" />
 }
 
-const brokenOf = (player: Player) => getRunStatus(player.run(), player.getState().moment).violated
+const getViolations = (player: Player) => getRunStatus(player.run(), player.getState().moment).violated
 
-const countOf = (player: Player) => player.run().timeline.traceCount(player.getState().moment)
+const getTraceCount = (player: Player) => player.run().timeline.traceCount(player.getState().moment)
 
-const questionOf = ({ say, ask }: Stop) => (ask === undefined ? translate(say) : `${translate(say)} ${translate(ask)}`)
+const describeStop = ({ say, ask }: Stop) =>
+  ask === undefined ? translate(say) : `${translate(say)} ${translate(ask)}`
 
-/** Where the playhead was put by a leap, and what is the case there. */
-function placeText(player: Player): string {
+function describePosition(player: Player): string {
   const run = player.run()
   const { at, moment } = player.getState()
-  const { tone, heading: over, text } = getCaption(run, moment)
-  // A story says what is the case; elsewhere it is what happened last.
+  const { tone, heading, text } = getCaption(run, moment)
+  // Authored captions describe the current state; generated captions describe the most recent event.
   const [last] = getCues(run.plan).length > 0 || tone === 'broken' ? [] : getRecentNarratedEvents(run, moment, 1)
-  const isOver = last !== undefined && last.at < at
-  return strings[isOver ? 'placeAfter' : 'place']({
+  const isPast = last !== undefined && last.at < at
+  return strings[isPast ? 'positionAfterEvent' : 'position']({
     time: formatTime(at, run.plan),
-    caption: over === '' ? text : strings.brokenPlace({ over, text }),
+    caption: heading === '' ? text : strings.captionWithHeading({ over: heading, text }),
   })
 }
 
-function newsBetween(player: Player, from: number, to: number, isDigest: boolean): string {
+function describeEvents(player: Player, from: number, to: number, isDigest: boolean): string {
   const { timeline, plan } = player.run()
-  const news = timeline.trace.slice(from, to)
-  const say = (event: TraceEvent): string =>
-    event.kind === 'state' ? turnText(event, timeline) : narrateEvent(event, { plan, trace: timeline.trace })
-  const worth = (): readonly TraceEvent[] => news.filter(isCaptionWorthy)
-  if (isDigest) return worth().slice(-MOST_SENTENCES).map(say).join(' ')
-  const said =
-    news.length > MOST_EVENTS
-      ? firstAndLast(worth()).map(say)
-      : firstAndLast(news.map(say).filter((text) => text !== ''))
-  return said.length === 0 ? placeText(player) : said.join(' ')
+  const events = timeline.trace.slice(from, to)
+  const describe = (event: TraceEvent): string =>
+    event.kind === 'state' ? describeRoleChange(event, timeline) : narrateEvent(event, { plan, trace: timeline.trace })
+  const notable = (): readonly TraceEvent[] => events.filter(isCaptionWorthy)
+  if (isDigest) return notable().slice(-MAX_SENTENCES).map(describe).join(' ')
+  const sentences =
+    events.length > MAX_EVENTS
+      ? firstAndLast(notable()).map(describe)
+      : firstAndLast(events.map(describe).filter((text) => text !== ''))
+  return sentences.length === 0 ? describePosition(player) : sentences.join(' ')
 }
 
-/** Of a step, what it began with and what came of it. */
 const firstAndLast = <Item,>(items: readonly Item[]): readonly Item[] =>
-  items.length <= MOST_SENTENCES ? items : [...items.slice(0, 1), ...items.slice(1 - MOST_SENTENCES)]
+  items.length <= MAX_SENTENCES ? items : [...items.slice(0, 1), ...items.slice(1 - MAX_SENTENCES)]
 
-/** What is said when what is broken changes; empty when it does not. `isBack`: somebody went back to before that. */
-export function changeText(before: readonly DisplayVerdict[], now: readonly DisplayVerdict[], isBack = false): string {
-  const isIn = (list: readonly DisplayVerdict[]) => (one: DisplayVerdict) =>
-    list.some(({ check }) => check === one.check)
-  const isNew = (one: DisplayVerdict) => !isIn(before)(one)
+/** Describes the violations that appeared or disappeared, or returns ''. `isRewind`: the playhead moved back. */
+export function describeViolationChanges(
+  before: readonly DisplayVerdict[],
+  after: readonly DisplayVerdict[],
+  isRewind = false,
+): string {
+  const isIn = (list: readonly DisplayVerdict[]) => (verdict: DisplayVerdict) =>
+    list.some(({ check }) => check === verdict.check)
+  const isNew = (verdict: DisplayVerdict) => !isIn(before)(verdict)
   return [
-    ...now.filter(isNew).map(({ title, why }) => strings.nowBroken({ promise: title, why })),
+    ...after.filter(isNew).map(({ title, why }) => strings.violated({ promise: title, why })),
     ...before
-      .filter((one) => !isIn(now)(one))
-      .map(({ title }) => strings[isBack ? 'notYetBroken' : 'noLongerBroken']({ promise: title })),
+      .filter((verdict) => !isIn(after)(verdict))
+      .map(({ title }) => strings[isRewind ? 'notYetBroken' : 'noLongerBroken']({ promise: title })),
   ].join(' ')
 }
 
-/** What a server has become, in the words that stand on it; empty where these are the same as before, and of clients, who bear none. */
-export function turnText({ node, step }: TraceEventOf<'state'>, timeline: Timeline): string {
+/** Describes a server's new role, using its label on the stage. Returns '' for clients and for an unchanged label. */
+export function describeRoleChange({ node, step }: TraceEventOf<'state'>, timeline: Timeline): string {
   const { plan } = timeline
   const labelAfter = (steps: number): string => {
-    const found = timeline.worldAt(timeline.momentOfStep(steps)).nodes.find(({ state: now }) => now.id === node)
+    const found = timeline.worldAt(timeline.momentOfStep(steps)).nodes.find(({ state }) => state.id === node)
     return found && !found.client ? formatRole(getNodeView(plan.protocol, found.state)) : ''
   }
   const before = labelAfter(step - 1)
   const label = labelAfter(step)
-  return label === before ? '' : toSentence(strings.turns({ node: getNodeName(plan, node), label }))
+  return label === before ? '' : toSentence(strings.roleChanged({ node: getNodeName(plan, node), label }))
 }

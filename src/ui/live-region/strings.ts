@@ -1,12 +1,12 @@
 import { defineStrings } from '../../lib/i18n.ts'
 
 export const strings = defineStrings('live', {
-  nowBroken: 'Broken: {promise}. {why}',
+  violated: 'Broken: {promise}. {why}',
   noLongerBroken: 'No longer broken: {promise}.',
   notYetBroken: 'Not broken yet: {promise}.',
-  turns: '{node}: {label}',
+  roleChanged: '{node}: {label}',
   ended: 'The run has ended.',
-  place: '{time}. {caption}',
-  brokenPlace: '{over}: {text}',
-  placeAfter: '{time}. Before that: {caption}',
+  position: '{time}. {caption}',
+  captionWithHeading: '{over}: {text}',
+  positionAfterEvent: '{time}. Before that: {caption}',
 })

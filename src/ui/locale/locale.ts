@@ -1,15 +1,15 @@
 import { setLocale, type Locale } from '../../lib/i18n.ts'
 
-const tongues: Readonly<Record<string, () => Promise<Locale>>> = {
-  'en-XA': async () => (await import('./pseudo.ts')).long,
-  'ar-XB': async () => (await import('./pseudo.ts')).mirrored,
+const localeLoaders: Readonly<Record<string, () => Promise<Locale>>> = {
+  'en-XA': async () => (await import('./pseudo-locales.ts')).longPseudoLocale,
+  'ar-XB': async () => (await import('./pseudo-locales.ts')).rtlPseudoLocale,
 }
 
-/** `?lang=` in the address, before anything is shown; what there is no translation of is English. */
-export async function speakAs(query: string): Promise<void> {
-  const tongue = await tongues[new URLSearchParams(query).get('lang') ?? '']?.()
-  if (!tongue) return
-  setLocale(tongue)
-  document.documentElement.lang = tongue.lang
-  document.documentElement.dir = tongue.dir
+/** Applies the locale named by `?lang=`. Call it before the first render. Unknown languages stay English. */
+export async function loadLocaleFromQuery(query: string): Promise<void> {
+  const locale = await localeLoaders[new URLSearchParams(query).get('lang') ?? '']?.()
+  if (!locale) return
+  setLocale(locale)
+  document.documentElement.lang = locale.lang
+  document.documentElement.dir = locale.dir
 }

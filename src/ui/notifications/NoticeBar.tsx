@@ -3,10 +3,9 @@ import { Icon } from '../components/Icon.tsx'
 import { useUi } from '../state/ui-store.ts'
 import { strings } from './strings.ts'
 
-/** What has to be known or decided. It stays until it is answered, and hides nothing. */
 export function NoticeBar() {
   const notice = useUi((ui) => ui.notice)
-  const notify = useUi((ui) => ui.notify)
+  const notify = useUi((ui) => ui.setNotice)
   if (!notice) return null
   return (
     <div
@@ -14,13 +13,13 @@ export function NoticeBar() {
       className="notice z-20 flex flex-wrap items-center gap-x-2 rounded-card border-[1.5px] border-ink bg-bg py-1 pe-12 ps-4"
     >
       <p className="min-w-44 flex-1 py-2 text-14">{notice.text}</p>
-      {notice.actions.map(({ label, go }) => (
+      {notice.actions.map(({ label, onClick }) => (
         <Button
           key={label}
           className="text-14 underline underline-offset-4"
           onClick={() => {
             notify(null)
-            go()
+            onClick()
           }}
         >
           {label}

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import type { Player } from '../../runtime/player/player.ts'
-import { ErrorBoundary, useFailing } from '../components/error-boundary/ErrorBoundary.tsx'
+import { ErrorBoundary, useThrowToBoundary } from '../components/error-boundary/ErrorBoundary.tsx'
 import { mountStage } from './mount.ts'
 import { strings } from './draw/strings.ts'
 import './stage.css'
@@ -14,7 +14,7 @@ export const Stage = ({ player }: { player: Player }) => (
 
 function Drawn({ player }: { player: Player }) {
   const svg = useRef<SVGSVGElement>(null)
-  const fail = useFailing()
+  const fail = useThrowToBoundary()
 
   useEffect(() => {
     if (svg.current) return mountStage(svg.current, player, fail)

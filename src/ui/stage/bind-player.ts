@@ -1,7 +1,7 @@
 import type { Player } from '../../runtime/player/player.ts'
 import { getHiddenNodes } from '../../runtime/player/spoilers.ts'
-import { AtRiskWrites } from '../state/at-risk-writes.ts'
-import { lookTogether } from '../state/throttled-subscribe.ts'
+import { AtRiskWritesCache } from '../state/at-risk-writes.ts'
+import { subscribeThrottled } from '../state/throttled-subscribe.ts'
 import { watchSize } from './draw/resize-observer.ts'
 import { StageRenderer } from './draw/stage-renderer.ts'
 import { pageClock } from './draw/motion.ts'
@@ -32,7 +32,7 @@ export function follow(svg: SVGSVGElement, player: Player, fail: (error: unknown
   const reduced = matchMedia('(prefers-reduced-motion: reduce)')
   const clock = { ...pageClock, request: (step: (now: number) => void) => pageClock.request(safely(step)) }
   const drawing = new StageRenderer(svg, () => reduced.matches, clock)
-  const dangers = new AtRiskWrites(player)
+  const dangers = new AtRiskWritesCache(player)
   const glimpse = new OverlayCache(player, () => redraw())
 
   const draw = (): void => {
@@ -41,7 +41,7 @@ export function follow(svg: SVGSVGElement, player: Player, fail: (error: unknown
     svg.toggleAttribute('data-resting', !isPlaying)
     drawing.draw({
       ...shownOf(player.run(), moment, at),
-      risks: dangers.now(),
+      risks: dangers.get(),
       hidden: getHiddenNodes(player).nodes,
       picture: glimpse.now(),
       isPlaying,
@@ -57,9 +57,9 @@ export function follow(svg: SVGSVGElement, player: Player, fail: (error: unknown
   const stops = [
     player.onFrame(redraw),
     player.subscribe(redraw),
-    lookTogether(
+    subscribeThrottled(
       player,
-      safely(() => dangers.look()),
+      safely(() => dangers.refresh()),
     ),
     size.stop,
     () => drawing.dispose(),

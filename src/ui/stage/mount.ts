@@ -1,5 +1,5 @@
 import type { Player } from '../../runtime/player/player.ts'
-import { expectPart } from '../browser/prerender-handoff.ts'
+import { markPagePartLoading } from '../browser/prerender-handoff.ts'
 import { useUi } from '../state/ui-store.ts'
 import { follow } from './bind-player.ts'
 
@@ -8,7 +8,7 @@ export function mountStage(svg: SVGSVGElement, player: Player, fail: (error: unk
   const following = follow(svg, player, fail)
   const { drawing } = following
   const select = (): void => drawing.pointing.select(useUi.getState().selection)
-  const differ = (): void => drawing.pointing.differ(useUi.getState().differing)
+  const differ = (): void => drawing.pointing.differ(useUi.getState().differingNodes)
   select()
   differ()
   drawing.pointing.makeTabStop(undefined)
@@ -16,13 +16,13 @@ export function mountStage(svg: SVGSVGElement, player: Player, fail: (error: unk
   const stops = [
     useUi.subscribe((ui, before) => {
       if (ui.selection !== before.selection) select()
-      if (ui.differing !== before.differing) differ()
+      if (ui.differingNodes !== before.differingNodes) differ()
       if (ui.theme !== before.theme) requestAnimationFrame(following.measure)
     }),
   ]
   let isOver = false
   const bringRest = async (): Promise<void> => {
-    const isThere = expectPart()
+    const isThere = markPagePartLoading()
     const [{ attachInput: handsOn }, { callOut }, { joinClash }, { FaultEffects }, { keepAnswers }] = await Promise.all(
       [
         import('./input/attach-input.ts'),

@@ -2,7 +2,7 @@ import type { Micros, NodeId } from '../../core/engine/protocol.ts'
 import { usesRingLayout } from '../../view-model/scene/layout/ring-threshold.ts'
 import type { StageBox } from '../../view-model/scene/layout/stage-sizes.ts'
 import type { Run } from '../../runtime/run.ts'
-import { endangeredAt } from '../state/at-risk-writes.ts'
+import { getAtRiskWrites } from '../state/at-risk-writes.ts'
 import { keepAnswers } from './draw/answers.ts'
 import { StageRenderer } from './draw/stage-renderer.ts'
 import { shownOf } from './draw/frame-diff.ts'
@@ -35,7 +35,7 @@ export async function drawStill(
   drawing.draw({
     ...shownOf(run, moment, at),
     ...veil,
-    risks: veil ? new Map() : endangeredAt(run, moment),
+    risks: veil ? new Map() : getAtRiskWrites(run, moment),
     picture: hasPicture(plan.protocol) ? pictureAt(run, moment, at) : undefined,
     isPlaying: false,
   })

@@ -1,22 +1,22 @@
 import type { Player } from '../../runtime/player/player.ts'
 
-/** After a pause of the page itself (another tab), time does not jump. */
-const LONGEST_FRAME_MS = 100
+/** Caps the time per frame, so that playback does not jump after the tab was in the background. */
+const MAX_FRAME_MS = 100
 
 /**
- * The only clock there is: while the player plays, every frame tells it how long the last one took. `onStuck`: the run itself cannot go on,
- * and is paused.
+ * Ticks the player in every animation frame while it plays. If the simulation throws without advancing, pauses the
+ * player and calls `onStuck`. Returns a function that stops the loop.
  */
-export function keepTime(player: Player, onStuck: (error: unknown) => void): () => void {
+export function startAnimationLoop(player: Player, onStuck: (error: unknown) => void): () => void {
   let frame = 0
   let last = 0
   const onFrame = (now: number) => {
     frame = 0
     if (player.getState().status !== 'playing') return
-    // The first frame may have begun before the play did.
-    const elapsedMs = Math.min(LONGEST_FRAME_MS, Math.max(0, now - last))
+    // The first frame's timestamp may be earlier than the start of playback.
+    const elapsedMs = Math.min(MAX_FRAME_MS, Math.max(0, now - last))
     last = now
-    // Whoever fails to show this frame does not stop the clock.
+    // Request the next frame first, so that a listener that throws does not stop the loop.
     start()
     const { exactAt } = player.session()
     try {
@@ -38,9 +38,9 @@ export function keepTime(player: Player, onStuck: (error: unknown) => void): () 
     start()
   }
   onChange()
-  const stop = player.subscribe(onChange)
+  const unsubscribe = player.subscribe(onChange)
   return () => {
-    stop()
+    unsubscribe()
     cancelAnimationFrame(frame)
   }
 }

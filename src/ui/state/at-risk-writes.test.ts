@@ -3,35 +3,35 @@ import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
-import { AtRiskWrites, endangeredAt } from './at-risk-writes.ts'
+import { AtRiskWritesCache, getAtRiskWrites } from './at-risk-writes.ts'
 
-/** Where the story asks, with a write at risk already. */
-function asked() {
+/** Returns a player that is stopped at a question, with a write already at risk. */
+function playerAtQuestion() {
   const player = createPlayer({ run: Run.create(scenario, protocol), at: 0 })
   player.seekToEnd()
   while (player.getState().stop?.stop.ask === undefined) {
     player.continueFromStop()
     player.seekToEnd()
   }
-  expect(endangeredAt(player.run(), player.getState().moment).size).toBeGreaterThan(0)
+  expect(getAtRiskWrites(player.run(), player.getState().moment).size).toBeGreaterThan(0)
   return player
 }
 
-test('nothing is at risk on the stage until the question is answered, or skipped', () => {
-  const player = asked()
-  expect(new AtRiskWrites(player).now().size).toBe(0)
+test('hides at-risk writes until the question is answered or skipped', () => {
+  const player = playerAtQuestion()
+  expect(new AtRiskWritesCache(player).get().size).toBe(0)
   player.answer(0)
-  expect(new AtRiskWrites(player).now().size).toBeGreaterThan(0)
+  expect(new AtRiskWritesCache(player).get().size).toBeGreaterThan(0)
 
-  const skipping = asked()
+  const skipping = playerAtQuestion()
   skipping.continueFromStop()
-  const dangers = new AtRiskWrites(skipping)
-  dangers.look()
-  expect(dangers.now().size).toBeGreaterThan(0)
+  const atRisk = new AtRiskWritesCache(skipping)
+  atRisk.refresh()
+  expect(atRisk.get().size).toBeGreaterThan(0)
 })
 
-test('a run that was acted upon has no question to spoil', () => {
-  const player = asked()
+test('shows at-risk writes once the user edits the run', () => {
+  const player = playerAtQuestion()
   player.intervene({ do: 'skew', node: 'n1', offsetMs: 5 })
-  expect(new AtRiskWrites(player).now().size).toBeGreaterThan(0)
+  expect(new AtRiskWritesCache(player).get().size).toBeGreaterThan(0)
 })

@@ -3,13 +3,13 @@ import { withoutStops } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { assertKnownCheckIds } from '../../runtime/verdicts.ts'
-import { createRun, playThrough } from './time-slicing.ts'
+import { createRun, recordRunWithProgress } from './time-slicing.ts'
 import type { Workspace } from './workspace.ts'
 
-/** A scenario that was made on this page, as a piece of work of its own. Throws a `ScenarioError`. */
-export async function workOf(scenario: Scenario, protocol: Protocol): Promise<Workspace> {
+/** Creates a workspace for a scenario that the user built. Throws a `ScenarioError` if it is invalid. */
+export async function createCustomWorkspace(scenario: Scenario, protocol: Protocol): Promise<Workspace> {
   assertKnownCheckIds(scenario, protocol)
   const run = createRun(scenario, protocol, withoutStops(scenario))
-  await playThrough(run)
+  await recordRunWithProgress(run)
   return { origin: scenario, isPreset: false, protocol, player: createPlayer({ run, at: 0 }) }
 }

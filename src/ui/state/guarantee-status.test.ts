@@ -2,36 +2,36 @@ import { expect, test } from 'vitest'
 import { createPlayer } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import { runLibraryScenario } from '../../view-model/narration/testing/sample-runs.ts'
-import { pledgesAt } from './guarantee-status.ts'
+import { getGuaranteeList } from './guarantee-status.ts'
 
-const pledgeAtEnd = (run: Run, check: string) => {
+const guaranteeAtEnd = (run: Run, check: string) => {
   run.timeline.advanceTo(run.plan.endsAt)
-  const { first, rest } = pledgesAt(createPlayer({ run, at: run.plan.endsAt }))
-  return [...first, ...rest].find((pledge) => pledge.check === check)
+  const { primary, rest } = getGuaranteeList(createPlayer({ run, at: run.plan.endsAt }))
+  return [...primary, ...rest].find((guarantee) => guarantee.check === check)
 }
 
-test('L1: a client that waits to the end for a dead server does not keep the others from agreeing', async () => {
-  const story = await runLibraryScenario('L1')
-  const run = story.intervene(story.timeline.momentAt(130_000), { atMs: 0, do: 'crash', node: 'n1' })
-  expect(pledgeAtEnd(run, 'replicas-converge')?.stands).toBe('holding')
+test('L1: replicas converge although a client still waits for a crashed server', async () => {
+  const authored = await runLibraryScenario('L1')
+  const run = authored.intervene(authored.timeline.momentAt(130_000), { atMs: 0, do: 'crash', node: 'n1' })
+  expect(guaranteeAtEnd(run, 'replicas-converge')?.status).toBe('holding')
 })
 
-test('what the end leaves open says why', async () => {
-  expect(pledgeAtEnd(await runLibraryScenario('C4'), 'replicas-converge')).toMatchObject({
-    stands: 'undecided',
-    isExplained: true,
+test('explains a guarantee that is undecided at the end', async () => {
+  expect(guaranteeAtEnd(await runLibraryScenario('C4'), 'replicas-converge')).toMatchObject({
+    status: 'undecided',
+    needsExplanation: true,
     why: 'Since 5.11 s some servers cannot reach each other.',
   })
 })
 
-test('a promise is broken at the time of the event that broke it, as the log has it, though that showed later', async () => {
-  // The last copies went with the primary, which never came back.
-  expect(pledgeAtEnd(await runLibraryScenario('E1'), 'acked-writes-survive')).toMatchObject({
-    stands: 'broken',
+test('dates a violation by the event that caused it, not by when it was detected', async () => {
+  // The last copies were lost with the primary, which never restarted.
+  expect(guaranteeAtEnd(await runLibraryScenario('E1'), 'acked-writes-survive')).toMatchObject({
+    status: 'broken',
     violatedAt: 2_345_000,
   })
-  // A message still had them when S1 erased them.
-  const story = await runLibraryScenario('F2')
-  const healed = story.edit([...story.plan.script, { atMs: 650, do: 'heal' }])
-  expect(pledgeAtEnd(healed, 'acked-writes-survive')?.violatedAt).toBe(683_000)
+  // An in-flight message still had the writes when S1 erased them.
+  const authored = await runLibraryScenario('F2')
+  const healed = authored.edit([...authored.plan.script, { atMs: 650, do: 'heal' }])
+  expect(guaranteeAtEnd(healed, 'acked-writes-survive')?.violatedAt).toBe(683_000)
 })

@@ -1,63 +1,66 @@
 import type { Micros } from '../../core/engine/protocol.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { isAsking } from './is-asking.ts'
+import { isAskingQuestion } from './is-asking-question.ts'
 import { getRunStatus, type RunStatus, type DisplayVerdict } from '../../view-model/narration/run-status.ts'
 
-/** How a promise stands: kept up to now, or not judged, and then it is not called kept. */
-type Stands = keyof RunStatus
+/** The status of a guarantee so far. An undecided or vacuous guarantee does not count as holding. */
+type Status = keyof RunStatus
 
 export interface GuaranteeStatus extends DisplayVerdict {
-  readonly stands: Stands
-  /** Why it stands so has to be known beside it once the run is over: it cannot be decided, only the end broke it, or it is at risk. */
-  readonly isExplained: boolean
+  readonly status: Status
+  /** Whether to show the reason at the end: the guarantee is undecided, violated only at the end, or at risk. */
+  readonly needsExplanation: boolean
 }
 
-export interface Pledges {
-  /** What the scenario is about, and whatever is broken. */
-  readonly first: readonly GuaranteeStatus[]
+export interface GuaranteeList {
+  /** The guarantees that the scenario is about, and all violated ones. */
+  readonly primary: readonly GuaranteeStatus[]
   readonly rest: readonly GuaranteeStatus[]
-  /** Left out before it begins, and beside a question. */
-  readonly isJudged: boolean
-  readonly isBegun: boolean
-  readonly isOver: boolean
+  /** False before the run starts and while a question is open. */
+  readonly showsStatus: boolean
+  readonly hasStarted: boolean
+  readonly hasEnded: boolean
 }
 
-/** Of a scenario that names no promise, so many. */
-const NAMED = 3
+/** Number of primary guarantees if the scenario's expectations name none. */
+const DEFAULT_PRIMARY_COUNT = 3
 
-export function pledgesAt(player: Player): Pledges {
+export function getGuaranteeList(player: Player): GuaranteeList {
   const run = player.run()
   const { at, moment } = player.getState()
   const { endsAt } = run.plan
-  const isOver = at >= endsAt
-  const { violated: broken, holding, undecided, vacuous: untested } = getRunStatus(run, moment)
-  const as = (stands: Stands, verdicts: readonly DisplayVerdict[]) =>
+  const hasEnded = at >= endsAt
+  const { violated, holding, undecided, vacuous } = getRunStatus(run, moment)
+  const withStatus = (status: Status, verdicts: readonly DisplayVerdict[]) =>
     verdicts.map((verdict): GuaranteeStatus => {
-      const { since, violatedAt: brokeAt = since, evidence } = verdict
-      const needsWhy = {
-        broken: brokeAt === endsAt,
+      const { since, violatedAt = since, evidence } = verdict
+      const needsExplanation = {
+        broken: violatedAt === endsAt,
         holding: evidence.operations !== undefined,
         undecided: true,
         untested: false,
       }
-      return { ...verdict, stands, isExplained: isOver && needsWhy[stands] }
+      return { ...verdict, status, needsExplanation: hasEnded && needsExplanation[status] }
     })
   const all = [
-    ...as('broken', broken).toSorted((a, b) => timeOf(a) - timeOf(b)),
-    ...as('holding', holding),
-    ...as('undecided', undecided),
-    ...as('untested', untested),
+    ...withStatus('broken', violated).toSorted((a, b) => getViolationTime(a) - getViolationTime(b)),
+    ...withStatus('holding', holding),
+    ...withStatus('undecided', undecided),
+    ...withStatus('untested', vacuous),
   ]
-  const asked = new Set(run.plan.scenario.expect.flatMap((each) => ('check' in each ? [each.check] : [])))
-  const isFirst = ({ check, stands }: GuaranteeStatus, place: number) =>
-    (stands === 'broken' && !isAsking(player)) || (asked.size > 0 ? asked.has(check) : place < NAMED)
+  const expected = new Set(
+    run.plan.scenario.expect.flatMap((expectation) => ('check' in expectation ? [expectation.check] : [])),
+  )
+  const isPrimary = ({ check, status }: GuaranteeStatus, index: number) =>
+    (status === 'broken' && !isAskingQuestion(player)) ||
+    (expected.size > 0 ? expected.has(check) : index < DEFAULT_PRIMARY_COUNT)
   return {
-    first: all.filter(isFirst),
-    rest: all.filter((pledge, place) => !isFirst(pledge, place)),
-    isBegun: at > 0,
-    isJudged: at > 0 && !isAsking(player),
-    isOver,
+    primary: all.filter(isPrimary),
+    rest: all.filter((guarantee, index) => !isPrimary(guarantee, index)),
+    hasStarted: at > 0,
+    showsStatus: at > 0 && !isAskingQuestion(player),
+    hasEnded,
   }
 }
 
-const timeOf = ({ since }: DisplayVerdict): Micros => since ?? Infinity
+const getViolationTime = ({ since }: DisplayVerdict): Micros => since ?? Infinity

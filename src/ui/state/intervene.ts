@@ -7,10 +7,10 @@ import { translate } from '../../lib/i18n.ts'
 import { useUi } from './ui-store.ts'
 import { strings } from '../strings.ts'
 
-/** Whether the engine takes it; what it refuses is said in words, and nothing has happened. */
-export function isTaken(work: () => void): boolean {
+/** Runs `edit`. If it throws a `ScenarioError`, shows the message in a toast and returns false. */
+export function tryScenarioEdit(edit: () => void): boolean {
   try {
-    work()
+    edit()
     return true
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
@@ -19,31 +19,33 @@ export function isTaken(work: () => void): boolean {
   }
 }
 
-/**
- * Everything that people do to a run goes through here: the act becomes a line of the script, or several, and a toast offers to take it
- * back.
- */
-export function intervene(player: Player, ...lines: readonly UntimedIntervention[]): void {
-  const before = player.run()
-  const runs = player.getState().runs.length
-  if (!isTaken(() => player.intervene(...lines))) return
-  const { runs: now, shown } = player.getState()
-  const words = lines.map((line) => describeIntervention({ ...line, atMs: 0 }, before.plan)).join('. ')
-  const fork = now.length > runs ? now[shown]?.id : undefined
-  const done = fork === undefined ? strings.done({ act: words }) : strings.doneInNewRun({ act: words, id: fork })
-  if (!tellOfDoubt(player, before, done)) {
-    useUi.getState().showToast({ text: done, undo: true, acts: player.session().past.length })
+/** Adds the user's interventions to the script and shows a toast with an Undo button. */
+export function intervene(player: Player, ...interventions: readonly UntimedIntervention[]): void {
+  const previousRun = player.run()
+  const runCount = player.getState().runs.length
+  if (!tryScenarioEdit(() => player.intervene(...interventions))) return
+  const { runs, shown } = player.getState()
+  const description = interventions
+    .map((intervention) => describeIntervention({ ...intervention, atMs: 0 }, previousRun.plan))
+    .join('. ')
+  const forkId = runs.length > runCount ? runs[shown]?.id : undefined
+  const message =
+    forkId === undefined
+      ? strings.actionApplied({ act: description })
+      : strings.actionForkedRun({ act: description, id: forkId })
+  if (!warnOfOutdatedStops(player, previousRun, message)) {
+    useUi.getState().showToast({ text: message, undo: true, editCount: player.session().past.length })
   }
 }
 
-/** Of stops that may be untrue since the run was changed: they stay, and somebody should look at them. False: there are no more than before. */
-export function tellOfDoubt(player: Player, before: Run, done = ''): boolean {
-  const count = inDoubt(player.run()) - inDoubt(before)
+/** Shows a warning toast if the last edit may have made more stops outdated. Returns whether it did. */
+export function warnOfOutdatedStops(player: Player, previousRun: Run, message = ''): boolean {
+  const count = countOutdatedStops(player.run()) - countOutdatedStops(previousRun)
   if (count <= 0) return false
-  const text = strings.inDoubt({ done, count }).trim()
-  useUi.getState().showToast({ text, undo: true, acts: player.session().past.length, isNews: true })
+  const text = strings.outdatedStops({ done: message, count }).trim()
+  useUi.getState().showToast({ text, undo: true, editCount: player.session().past.length, hasExtraInfo: true })
   return true
 }
 
-const inDoubt = ({ timeline }: Run): number =>
+const countOutdatedStops = ({ timeline }: Run): number =>
   getStopsForExport(timeline).filter(({ mayBeUntrue }) => mayBeUntrue).length

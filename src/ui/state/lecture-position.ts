@@ -4,55 +4,55 @@ import type { StopAnswer } from '../../runtime/player/session.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Workspace } from './workspace.ts'
 
-/** Where a lecture stands: a value of its own, which nothing that is looked at meanwhile changes, and which a reload reads back. */
+/** The current position in a lecture. Unaffected by opening other scenarios, and restored after a reload. */
 export interface LecturePosition {
-  /** Null: a single scenario is presented, or nothing is. */
+  /** `null` if a single scenario is presented, or none. */
   readonly lecture: Lecture | null
   readonly part: number
-  /** The place of the scene that it stands at among those of the part; null: there is none to come back to. */
-  readonly scene: number | null
-  /** What was answered up to there, by what the stops say and ask. */
+  /** Index of the current slide within the part, or `null` if there is none to return to. */
+  readonly slide: number | null
+  /** The answers given so far, keyed by each stop's text and question. */
   readonly answers: readonly (readonly [stop: string, given: StopAnswer])[]
 }
 
-const nowhere: LecturePosition = { lecture: null, part: 0, scene: null, answers: [] }
+const NO_LECTURE: LecturePosition = { lecture: null, part: 0, slide: null, answers: [] }
 
-export const useLecturePosition = create<LecturePosition>()(() => nowhere)
+export const useLecturePosition = create<LecturePosition>()(() => NO_LECTURE)
 
-/** Where the lecture stands when that work is shown. */
-const places = new WeakMap<Player, LecturePosition>()
+const positions = new WeakMap<Player, LecturePosition>()
 
-/** Whether it is a part of the lecture: other work may be looked at meanwhile, and has stops of its own. */
-export const isPart = (work: Workspace): boolean => (placeOf(work)?.lecture ?? null) !== null
+/** Whether the workspace belongs to the lecture, as opposed to a scenario opened in between. */
+export const isLecturePart = (workspace: Workspace): boolean =>
+  (getLecturePosition(workspace)?.lecture ?? null) !== null
 
-export const placeOf = ({ player }: Workspace): LecturePosition | undefined => places.get(player)
+export const getLecturePosition = ({ player }: Workspace): LecturePosition | undefined => positions.get(player)
 
-/** The lecture stands there as soon as the page shows that work. */
-export function putInto(place: LecturePosition, work: Workspace): void {
-  places.set(work.player, place)
-  if (place.lecture) holdAtStops(work)
+/** Sets the lecture position that takes effect when the workspace is shown. */
+export function setLecturePosition(position: LecturePosition, workspace: Workspace): void {
+  positions.set(workspace.player, position)
+  if (position.lecture) holdAtStops(workspace)
 }
 
-const held = new WeakSet<Player>()
+const heldPlayers = new WeakSet<Player>()
 
-/** Its run waits wherever a lecturer has it stop, also where it is shown without the lecture. */
-export const holdAtStops = ({ player }: Workspace): void => void held.add(player)
-export const isHeldAtStops = ({ player }: Workspace): boolean => held.has(player)
+/** Makes the workspace's run pause at the lecturer's stops, even when it is shown outside the lecture. */
+export const holdAtStops = ({ player }: Workspace): void => void heldPlayers.add(player)
+export const isHeldAtStops = ({ player }: Workspace): boolean => heldPlayers.has(player)
 
-let present: Player | undefined
+let current: Player | undefined
 
-/** The page shows that work from now on. */
-export function enter(work: Workspace): void {
-  const { player } = work
-  if (player === present) return
-  present = player
-  const place = places.get(player)
-  if (place) useLecturePosition.setState(place)
-  else if (!useLecturePosition.getState().lecture) useLecturePosition.setState(nowhere)
+/** Applies the lecture position of a workspace that is now being shown. */
+export function enterLecturePosition(workspace: Workspace): void {
+  const { player } = workspace
+  if (player === current) return
+  current = player
+  const position = positions.get(player)
+  if (position) useLecturePosition.setState(position)
+  else if (!useLecturePosition.getState().lecture) useLecturePosition.setState(NO_LECTURE)
 }
 
-/** Nothing is given any more; the page stays as it is. */
-export function leave({ player }: Workspace): void {
-  places.delete(player)
-  useLecturePosition.setState(nowhere)
+/** Ends the lecture and keeps the current workspace open. */
+export function leaveLecture({ player }: Workspace): void {
+  positions.delete(player)
+  useLecturePosition.setState(NO_LECTURE)
 }

@@ -1,39 +1,38 @@
 import { useUi } from './ui-store.ts'
 
-/** Says how far it is, from 0 to 1. */
-export type ProgressCallback = (share: number) => void
+/** Reports progress from 0 to 1. */
+export type ProgressCallback = (progress: number) => void
 
-/** A long task in progress, handed to the steps that it consists of. */
-export interface Task {
+export interface LongTaskContext {
   readonly signal: AbortSignal
   readonly report: ProgressCallback
 }
 
 /**
- * Shows that something takes a while, and lets people stop it: whoever opens something else does, too. It rejects with an `AbortError`
- * then, whatever `work` does; what takes the page's own time should stop when `signal` does.
+ * Runs `work` with a progress indicator and a Cancel button. Rejects with an `AbortError` as soon as the user cancels
+ * or another long task starts. Main-thread work should stop when `signal` aborts.
  */
-export async function awaited<Result>(
+export async function runLongTask<Result>(
   text: string,
-  work: (signal: AbortSignal, tell: ProgressCallback) => Promise<Result>,
+  work: (signal: AbortSignal, report: ProgressCallback) => Promise<Result>,
 ): Promise<Result> {
-  const stopping = new AbortController()
-  const { signal } = stopping
-  const stop = () => stopping.abort()
-  const isShown = () => useUi.getState().waiting?.stop === stop
-  useUi.getState().waiting?.stop()
-  useUi.setState({ waiting: { text, stop } })
+  const controller = new AbortController()
+  const { signal } = controller
+  const cancel = () => controller.abort()
+  const isCurrent = () => useUi.getState().longTask?.cancel === cancel
+  useUi.getState().longTask?.cancel()
+  useUi.setState({ longTask: { text, cancel } })
   try {
     return await Promise.race([
-      // What a worker tells may come after all is done.
-      work(signal, (share) => isShown() && useUi.setState({ waiting: { text, share, stop } })),
+      // A worker may report progress after the task has ended.
+      work(signal, (progress) => isCurrent() && useUi.setState({ longTask: { text, progress, cancel } })),
       new Promise<never>((_, reject) => {
         signal.addEventListener('abort', () => reject(signal.reason as Error))
       }),
     ])
   } finally {
-    if (isShown()) useUi.setState({ waiting: null })
+    if (isCurrent()) useUi.setState({ longTask: null })
   }
 }
 
-export const isStopped = (error: unknown): boolean => error instanceof DOMException && error.name === 'AbortError'
+export const isAbortError = (error: unknown): boolean => error instanceof DOMException && error.name === 'AbortError'

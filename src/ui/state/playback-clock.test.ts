@@ -3,7 +3,6 @@ import { useUi } from './ui-store.ts'
 import { openPreset, type Workspace } from './workspace.ts'
 import { tickWhilePlaying } from './playback-clock.ts'
 
-/** One frame after the other, as a browser calls for them. */
 let frames: ((now: number) => void)[] = []
 const nextFrame = (now: number) => frames.splice(0).forEach((frame) => frame(now))
 
@@ -18,15 +17,15 @@ afterEach(() => {
   useUi.setState({ notice: null })
 })
 
-async function playing(): Promise<Workspace> {
-  const work = await openPreset('F1')
-  work.player.play()
-  tickWhilePlaying(work.player)
-  return work
+async function startPlaying(): Promise<Workspace> {
+  const workspace = await openPreset('F1')
+  workspace.player.play()
+  tickWhilePlaying(workspace.player)
+  return workspace
 }
 
-test('whoever fails to show a frame neither stops the clock nor keeps others from seeing it', async () => {
-  const { player } = await playing()
+test('a frame listener that throws stops neither the clock nor other listeners', async () => {
+  const { player } = await startPlaying()
   const seen: number[] = []
   player.onFrame(() => {
     throw new Error('a broken frame')
@@ -40,8 +39,8 @@ test('whoever fails to show a frame neither stops the clock nor keeps others fro
   expect(useUi.getState().notice).toBeNull()
 })
 
-test('a run that cannot go on is paused, and the page says so', async () => {
-  const { player } = await playing()
+test('pauses and shows a notice if the simulation throws', async () => {
+  const { player } = await startPlaying()
   vi.spyOn(player.run().timeline, 'advanceTo').mockImplementationOnce(() => {
     throw new Error('a broken protocol')
   })

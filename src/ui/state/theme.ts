@@ -1,28 +1,27 @@
 import { useEffect } from 'react'
 import { useMediaQuery } from '../hooks/useMediaQuery.ts'
-import { BESIDE } from './reveal.ts'
+import { WIDE_SCREEN_QUERY } from './inspector-actions.ts'
 import { useUi, type Theme } from './ui-store.ts'
 
 const themes: readonly Theme[] = ['light', 'dark', 'projector']
 
-/** `?theme=projector` in the address; what it does not know it leaves to the system. */
-export function themeOf(query: string): Theme {
-  const wanted = new URLSearchParams(query).get('theme')
-  return themes.find((theme) => theme === wanted) ?? 'system'
+export function parseThemeParam(query: string): Theme {
+  const requested = new URLSearchParams(query).get('theme')
+  return themes.find((theme) => theme === requested) ?? 'system'
 }
 
-/** A phone from which people present has no room for the letters of a hall, and is shown as it is. */
+/** Whether presentation mode is on. Always false on narrow screens, which have no space for its large text. */
 export function useIsPresenting(): boolean {
   const isPresenting = useUi(({ theme }) => theme === 'projector')
-  const isWide = useMediaQuery(BESIDE)
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   return isPresenting && isWide
 }
 
-/** Puts the theme where the style sheet sees it. Without one, `color-scheme` follows the system. */
+/** Sets `data-theme` on the root element. Without it, `color-scheme` follows the system setting. */
 export function useTheme(): void {
-  const wanted = useUi((ui) => ui.theme)
-  const isHall = useIsPresenting()
-  const theme = wanted === 'projector' && !isHall ? 'light' : wanted
+  const requested = useUi((ui) => ui.theme)
+  const isPresenting = useIsPresenting()
+  const theme = requested === 'projector' && !isPresenting ? 'light' : requested
   useEffect(() => {
     if (theme === 'system') delete document.documentElement.dataset['theme']
     else document.documentElement.dataset['theme'] = theme

@@ -1,14 +1,13 @@
 import { expect, test } from 'vitest'
 import type { Player } from '../../runtime/player/player.ts'
-import { lookTogether } from './throttled-subscribe.ts'
+import { subscribeThrottled } from './throttled-subscribe.ts'
 
-/** As much as a frame may take, and more. */
-function beSlow(): void {
-  const begun = performance.now()
-  while (performance.now() - begun < 1);
+function exceedFrameBudget(): void {
+  const startedAt = performance.now()
+  while (performance.now() - startedAt < 1);
 }
 
-test('while a run plays, each frame does one slow thing: all look, and then what has changed is rendered', async () => {
+test('during playback, runs one slow task per frame: all polls first, then the renders', async () => {
   const frames: (() => void)[] = []
   const player = {
     getState: () => ({ status: 'playing' }),
@@ -16,22 +15,22 @@ test('while a run plays, each frame does one slow thing: all look, and then what
     onFrame: (frame: () => void) => frames.push(frame),
   } as unknown as Player
   const done: string[] = []
-  const does = (what: string) => () => {
-    done.push(what)
-    beSlow()
+  const slowTask = (label: string) => () => {
+    done.push(label)
+    exceedFrameBudget()
   }
   for (const name of ['a', 'b']) {
-    const [look, render] = [does(`look ${name}`), does(`render ${name}`)]
-    lookTogether(player, () => {
-      look()
+    const [poll, render] = [slowTask(`poll ${name}`), slowTask(`render ${name}`)]
+    subscribeThrottled(player, () => {
+      poll()
       return render
     })
   }
-  const inEach: (readonly string[])[] = []
+  const perFrame: (readonly string[])[] = []
   for (let frame = 0; frame < 5; frame++) {
     for (const draw of frames) draw()
     await Promise.resolve()
-    inEach.push(done.splice(0))
+    perFrame.push(done.splice(0))
   }
-  expect(inEach).toEqual([['look a'], ['look b'], ['render a'], ['render b'], []])
+  expect(perFrame).toEqual([['poll a'], ['poll b'], ['render a'], ['render b'], []])
 })

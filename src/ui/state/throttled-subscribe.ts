@@ -1,50 +1,49 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Player } from '../../runtime/player/player.ts'
 
-/** While a run plays, nobody reads faster. */
-const BETWEEN_MS = 400
-/** When so much has been done, the rest is left to the next frame. */
-const IN_A_FRAME_MS = 0.3
+/** Interval between updates during playback. Users cannot read faster than this. */
+const POLL_INTERVAL_MS = 400
+const FRAME_BUDGET_MS = 0.3
 
-/** Sees what there is now; what it returns renders that. */
-type Look = () => (() => void) | undefined
+/** Checks for a change. Returns a function that renders it, or `undefined` if nothing changed. */
+type Poll = () => (() => void) | undefined
 
-/** Does what was handed in before it returns, as React's `flushSync`. */
+/** Runs `render` and applies its updates synchronously, like React's `flushSync`. */
 type Flush = (render: () => void) => void
 
 /**
- * Looks after every discrete change at once, and a few times a second while the run plays: then everybody in turn, and what has changed is
- * rendered, a little in each frame, since all at once takes longer than a frame may.
+ * Calls `poll` immediately after each discrete player change, and a few times per second during playback. During
+ * playback, polls and renders are spread over several frames to avoid dropped frames. Returns an unsubscribe function.
  */
-export function lookTogether(player: Player, look: Look, flush: Flush = (render) => render()): () => void {
-  const all = lookWhilePlaying(player)
-  all.set(look, flush)
-  const stop = player.subscribe(() => look()?.())
+export function subscribeThrottled(player: Player, poll: Poll, flush: Flush = (render) => render()): () => void {
+  const polls = getPlaybackPolls(player)
+  polls.set(poll, flush)
+  const unsubscribe = player.subscribe(() => poll()?.())
   return () => {
-    all.delete(look)
-    stop()
+    polls.delete(poll)
+    unsubscribe()
   }
 }
 
-const lookWhilePlaying = memoizeWeak((player: Player): Map<Look, Flush> => {
-  const all = new Map<Look, Flush>()
+const getPlaybackPolls = memoizeWeak((player: Player): Map<Poll, Flush> => {
+  const polls = new Map<Poll, Flush>()
   let tasks: (() => void)[] = []
   let dueAt = 0
   const onFrame = (): void => {
-    const begun = performance.now()
-    // A discrete change has just had everybody look.
+    const startedAt = performance.now()
+    // Playback stopped with a discrete change, which already ran every poll.
     if (player.getState().status !== 'playing') tasks = []
-    else if (tasks.length === 0 && begun >= dueAt) {
-      tasks = [...all].map(([look, flush]) => () => {
-        const render = look()
+    else if (tasks.length === 0 && startedAt >= dueAt) {
+      tasks = [...polls].map(([poll, flush]) => () => {
+        const render = poll()
         if (render) tasks.push(() => flush(render))
       })
-      dueAt = begun + BETWEEN_MS
+      dueAt = startedAt + POLL_INTERVAL_MS
     }
     do tasks.shift()?.()
-    while (tasks.length > 0 && performance.now() - begun < IN_A_FRAME_MS)
+    while (tasks.length > 0 && performance.now() - startedAt < FRAME_BUDGET_MS)
   }
-  // Before the frame is painted, and with what the stage draws in it: else a slow machine shows two moments at once.
+  // Run before paint, in the same frame as the stage; otherwise a slow machine shows two different moments at once.
   player.onFrame(() => queueMicrotask(onFrame))
-  return all
+  return polls
 })

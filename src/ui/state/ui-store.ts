@@ -2,51 +2,48 @@ import { create } from 'zustand'
 import type { NodeId } from '../../core/engine/protocol.ts'
 import type { LogOrder } from '../../core/engine/scenario.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import type { Target } from './target.ts'
-import type { Tool } from './target.ts'
+import type { StageTarget } from './stage-target.ts'
+import type { FaultTool } from './stage-target.ts'
 
-/** What can be selected: whatever has a menu, and an operation of a client. */
-export type Selection = Target | { readonly kind: 'op'; readonly id: string }
+export type Selection = StageTarget | { readonly kind: 'op'; readonly id: string }
 
-export interface Anchor {
+export interface MenuAnchor {
   readonly x: number
   readonly y: number
 }
 
 interface Toast {
   readonly text: string
-  /** Offers to take it back: the player's last act, or what is given here. */
+  /** Shows an Undo button. `true` undoes the player's last edit; a function is a custom undo action. */
   readonly undo?: boolean | (() => void)
-  /** How many acts there were then: once there are more or fewer, the last one is another. */
-  readonly acts?: number
-  /** It says more than what was done. */
-  readonly isNews?: boolean
+  /** Length of the undo history when the toast was shown. If it has changed, Undo would revert a different edit. */
+  readonly editCount?: number
+  /** Whether the toast carries a warning, not just a confirmation of the user's action. */
+  readonly hasExtraInfo?: boolean
 }
 
-/** Something about the whole page that stays until it is answered. */
+/** A page-wide message that stays until the user picks an action or dismisses it. */
 export interface Notice {
   readonly text: string
-  readonly actions: readonly { readonly label: string; readonly go: () => void }[]
+  readonly actions: readonly { readonly label: string; readonly onClick: () => void }[]
 }
 
-/** What was predicted and what came of it, beside what decided it. */
+/** A stage label that compares the user's predictions with the outcome, next to the relevant node or link. */
 export interface Callout {
-  /** The id of the run that it is about. */
   readonly run: string
-  /** One node; two: the link between them. */
+  /** One node, or the two ends of a link. */
   readonly at: readonly NodeId[]
-  readonly lines: readonly { readonly text: string; readonly isRight: boolean }[]
+  readonly lines: readonly { readonly text: string; readonly isCorrect: boolean }[]
 }
 
-/** What takes a while before it is shown. */
-interface Waiting {
+interface LongTask {
   readonly text: string
-  /** How much is done, from 0 to 1, where that is known. */
-  readonly share?: number
-  readonly stop: () => void
+  /** Progress from 0 to 1, if known. */
+  readonly progress?: number
+  readonly cancel: () => void
 }
 
-export type Drawer =
+export type DrawerId =
   | 'library'
   | 'faults'
   | 'many'
@@ -64,79 +61,76 @@ export type Drawer =
   | 'help'
   | 'literature'
 export type Theme = 'system' | 'light' | 'dark' | 'projector'
-/** Of the panel. */
-export type Tab = 'evidence' | 'node' | 'script'
+export type InspectorTab = 'evidence' | 'node' | 'script'
 
-/** As what the time of a run is shown. */
 export type TimeView = 'lanes' | 'calls' | 'messages' | 'charts'
 
-interface Ui {
+interface UiState {
   readonly selection: Selection | null
-  /** The nodes that are in another state in the other one of two compared runs. */
-  readonly differing: ReadonlySet<string>
+  /** Nodes whose state differs between two compared runs. */
+  readonly differingNodes: ReadonlySet<string>
   readonly callout: Callout | null
-  /** `action`: the entry whose form is asked for at once. */
-  readonly menu: { readonly target: Target; readonly anchor: Anchor; readonly action?: string } | null
-  /** In the hand: what is pointed at next, it is used on. */
-  readonly tool: Tool | null
-  /** What that is for, by number. */
-  readonly reach: readonly Target[]
-  readonly drawer: Drawer | null
-  /** What was chosen for the runs of one player: the logs in an order, or the stage. */
-  readonly logs: { readonly of: Player; readonly by: LogOrder | null } | null
-  readonly tab: Tab
+  /** The open context menu. `action` is the id of an entry whose form opens immediately. */
+  readonly menu: { readonly target: StageTarget; readonly anchor: MenuAnchor; readonly action?: string } | null
+  readonly tool: FaultTool | null
+  /** Targets of the active tool, in the order of their number keys. */
+  readonly toolTargets: readonly StageTarget[]
+  readonly drawer: DrawerId | null
+  /** The user's choice for one player: show only the logs, in this order, or show the stage (`order` is `null`). */
+  readonly logs: { readonly player: Player; readonly order: LogOrder | null } | null
+  readonly tab: InspectorTab
   readonly timeView: TimeView
-  /** Over the stage, not in the place of the lanes. */
-  readonly isTimeLarge: boolean
-  /** One at a time: its Undo is that of the last act. */
+  /** Whether the time view covers the stage instead of replacing the lanes. */
+  readonly isTimeViewExpanded: boolean
+  /** The current toast. There is only one, because its Undo button reverts the last edit. */
   readonly toast: (Toast & { readonly id: number }) | null
   readonly notice: Notice | null
-  readonly waiting: Waiting | null
+  readonly longTask: LongTask | null
   readonly theme: Theme
-  /** Within another page there is neither inspector nor drawer. */
+  /** Whether the app is embedded in another page, where it has no inspector or drawers. */
   readonly isEmbedded: boolean
-  /** The inspector in a lecture hall, where it is away unless it is asked for. */
-  readonly hasDetails: boolean
-  /** A program stands beside the stage, and the inspector is away unless it is asked for. */
-  readonly hasProgram: boolean
-  /** For a newcomer the page arrives part by part: the last that has. Null: all of it is there. */
-  readonly welcome: 'stage' | 'timeline' | 'tools' | null
-  /** Single letters as keys; some voice and keyboard users need them off (WCAG 2.1.4). */
+  /** Whether the inspector is open in presentation mode, where it is hidden by default. */
+  readonly isInspectorOpen: boolean
+  /** Whether a program editor is next to the stage. The inspector is then hidden by default. */
+  readonly hasProgramEditor: boolean
+  /** The last part of the page revealed so far to a first-time visitor, or `null` once everything is shown. */
+  readonly onboardingStep: 'stage' | 'timeline' | 'tools' | null
+  /** Whether single-letter shortcuts are enabled. Some voice and keyboard users need them off (WCAG 2.1.4). */
   readonly letterKeys: boolean
   readonly select: (selection: Selection | null) => void
-  readonly openMenu: (target: Target, anchor: Anchor, action?: string) => void
+  readonly openMenu: (target: StageTarget, anchor: MenuAnchor, action?: string) => void
   readonly closeMenu: () => void
-  readonly openDrawer: (drawer: Drawer | null) => void
-  readonly openTab: (tab: Tab) => void
-  readonly showTime: (view: TimeView, isLarge?: boolean) => void
+  readonly openDrawer: (drawer: DrawerId | null) => void
+  readonly openTab: (tab: InspectorTab) => void
+  readonly showTimeView: (view: TimeView, isExpanded?: boolean) => void
   readonly showToast: (toast: Toast) => void
   readonly dismissToast: () => void
-  readonly notify: (notice: Notice | null) => void
+  readonly setNotice: (notice: Notice | null) => void
   readonly setTheme: (theme: Theme) => void
   readonly setLetterKeys: (on: boolean) => void
 }
 
-/** What the page remembers of itself: selection, panels, settings. Never a run's state. */
-export const useUi = create<Ui>()((set) => ({
+/** Store for UI state: selection, panels and settings. Never holds simulation state. */
+export const useUi = create<UiState>()((set) => ({
   selection: null,
-  differing: new Set(),
+  differingNodes: new Set(),
   callout: null,
   menu: null,
   tool: null,
-  reach: [],
+  toolTargets: [],
   drawer: null,
   logs: null,
   tab: 'evidence',
   timeView: 'lanes',
-  isTimeLarge: false,
+  isTimeViewExpanded: false,
   toast: null,
   notice: null,
-  waiting: null,
+  longTask: null,
   theme: 'system',
   isEmbedded: false,
-  hasDetails: false,
-  hasProgram: false,
-  welcome: null,
+  isInspectorOpen: false,
+  hasProgramEditor: false,
+  onboardingStep: null,
   letterKeys: true,
   select: (selection) => set({ selection }),
   openMenu: (target, anchor, action) =>
@@ -144,10 +138,10 @@ export const useUi = create<Ui>()((set) => ({
   closeMenu: () => set({ menu: null }),
   openDrawer: (drawer) => set({ drawer, menu: null }),
   openTab: (tab) => set({ tab }),
-  showTime: (timeView, isTimeLarge = false) => set({ timeView, isTimeLarge }),
+  showTimeView: (timeView, isTimeViewExpanded = false) => set({ timeView, isTimeViewExpanded }),
   showToast: (toast) => set((ui) => ({ toast: { ...toast, id: (ui.toast?.id ?? 0) + 1 } })),
   dismissToast: () => set({ toast: null }),
-  notify: (notice) => set({ notice }),
+  setNotice: (notice) => set({ notice }),
   setTheme: (theme) => set({ theme }),
   setLetterKeys: (letterKeys) => set({ letterKeys }),
 }))

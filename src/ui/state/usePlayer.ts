@@ -1,21 +1,21 @@
 import { createContext, use, useEffect, useReducer, useRef, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
 import { useStableCallback } from '../hooks/useStableCallback.ts'
-import { lookTogether } from './throttled-subscribe.ts'
+import { subscribeThrottled } from './throttled-subscribe.ts'
 import type { Player, PlayerState } from '../../runtime/player/player.ts'
-import type { Opener, Workspace } from './workspace.ts'
+import type { WorkspaceOpener, Workspace } from './workspace.ts'
 
 export const WorkspaceContext = createContext<Workspace | null>(null)
 
 export function useWorkspace(): Workspace {
-  const work = use(WorkspaceContext)
-  if (!work) throw new Error('useWork needs a WorkContext')
-  return work
+  const workspace = use(WorkspaceContext)
+  if (!workspace) throw new Error('useWorkspace needs a WorkspaceContext')
+  return workspace
 }
 
-export const OpenerContext = createContext<Opener | null>(null)
+export const OpenerContext = createContext<WorkspaceOpener | null>(null)
 
-export function useOpener(): Opener {
+export function useOpener(): WorkspaceOpener {
   const opener = use(OpenerContext)
   if (!opener) throw new Error('useOpener needs an OpenerContext')
   return opener
@@ -23,35 +23,32 @@ export function useOpener(): Opener {
 
 export const usePlayer = (): Player => useWorkspace().player
 
-/** Re-renders after discrete changes only; the playhead in it is that of the last one. */
+/** Returns the player's state. Re-renders only after discrete changes, not as the playhead advances. */
 export function usePlayerState(): PlayerState {
   const player = usePlayer()
   useSyncExternalStore(player.subscribe, () => player.getState().version)
   return player.getState()
 }
 
-/**
- * What `look` sees at the playhead. While playing it looks a few times a second, after everything else at once, and re-renders only
- * when the view, as JSON, is another one.
- */
-export function useView<View>(look: (player: Player) => View): View {
+/** Returns `selector(player)` and re-renders when its JSON changes. Throttled during playback. */
+export function usePlayerSelector<View>(selector: (player: Player) => View): View {
   const player = usePlayer()
   const [, render] = useReducer((count: number) => count + 1, 0)
-  const shown = useRef('')
-  const view = look(player)
+  const renderedJson = useRef('')
+  const view = selector(player)
 
-  const lookAgain = useStableCallback(() => {
+  const poll = useStableCallback(() => {
     try {
-      return JSON.stringify(look(player)) === shown.current ? undefined : render
+      return JSON.stringify(selector(player)) === renderedJson.current ? undefined : render
     } catch {
-      // It fails again when it renders, where its view can say so.
+      // Re-render, so that the selector throws again where an error boundary can catch it.
       return render
     }
   })
   useEffect(() => {
-    shown.current = JSON.stringify(view)
+    renderedJson.current = JSON.stringify(view)
   })
-  useEffect(() => lookTogether(player, lookAgain, flushSync), [player, lookAgain])
+  useEffect(() => subscribeThrottled(player, poll, flushSync), [player, poll])
 
   return view
 }

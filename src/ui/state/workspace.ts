@@ -8,126 +8,120 @@ import { createPlayer, type Player } from '../../runtime/player/player.ts'
 import { loadDefaultScenario } from '../../content/default-scenario.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { Notice } from './ui-store.ts'
-import { createRun, playThrough } from './time-slicing.ts'
-import { type Task } from './long-task.ts'
+import { createRun, recordRunWithProgress } from './time-slicing.ts'
+import { type LongTaskContext } from './long-task.ts'
 
-/** What the page has open: a scenario as the catalog or a link gave it, and the player of its runs. */
+/** The open scenario, loaded from a preset or a link, and the player for its runs. */
 export interface Workspace {
-  /** Before its variant is applied. */
+  /** The scenario before its variant is applied. */
   readonly origin: Scenario
   readonly isPreset: boolean
   readonly protocol: Protocol
   readonly player: Player
-  /** What the link said of itself. */
+  /** The fingerprint of the run as recorded in the share link. */
   readonly shared?: RunFingerprint
-  /** The script as the link gave it: what was done in it, its reader did not do. */
-  readonly sent?: readonly Intervention[]
-  /** What is said in it came by a link, and the library does not say it. */
-  readonly hasSentWords?: boolean
-  /** Said as soon as the page shows it. */
+  /** The script as it came in the link, so that its interventions are not attributed to the current user. */
+  readonly sharedScript?: readonly Intervention[]
+  /** Whether the share link contains text that is not part of the library scenario. */
+  readonly hasCustomText?: boolean
   readonly notice?: Notice
-  /** Where it was kept, if it was opened from there. */
-  readonly kept?: Kept
+  /** Storage location, if the workspace was opened from saved work. */
+  readonly saved?: SavedRef
 }
 
-/** Its place from moment to moment, what it was saved as, and the name that its file suggests. */
-interface Kept {
+/** The origin of saved work: its autosave slot, its named save, and the name suggested by its file. */
+interface SavedRef {
   readonly slot?: string
-  readonly named?: NamedRef
+  readonly named?: NamedSaveRef
   readonly name?: string
 }
 
-/** Work that was saved under a name, as it was saved then. */
-export interface NamedRef {
+export interface NamedSaveRef {
   readonly id: string
   readonly name: string
-  /** In ms since 1970. */
+  /** Unix time in milliseconds. */
   readonly savedAt: number
 }
 
-/** What the run that is shown was made of. */
-export function sourceOf({ player, origin, isPreset }: Workspace): RunSource {
+export function getShownRunSource({ player, origin, isPreset }: Workspace): RunSource {
   const { runs, shown } = player.getState()
   const { source, variant } = runs[shown] ?? {}
   return { ...(source ?? { origin, isPreset }), variant }
 }
 
-/** The run that is shown, or another one made of the same, by itself. */
-export function aloneAt(at: Micros, work: Workspace, run = work.player.run()): Workspace {
-  const { variant, ...source } = sourceOf(work)
+export function createSingleRunWorkspace(at: Micros, workspace: Workspace, run = workspace.player.run()): Workspace {
+  const { variant, ...source } = getShownRunSource(workspace)
   const player = createPlayer({ run, variant, at: Math.min(at, run.plan.endsAt) })
   return { ...source, protocol: run.plan.protocol, player }
 }
 
-/** How the page gets other work. */
-export interface Opener {
-  /** `by Back`: the address is there already. */
+/** Functions that replace the open workspace. */
+export interface WorkspaceOpener {
+  /** Opens a share link. `'by Back'` means history navigation, where the URL is already set. */
   link(text: string, how?: 'by Back'): Promise<void>
   preset(id: string, variant?: string): Promise<void>
-  /** Whatever else gives a piece of work: a file, or what this browser keeps. */
-  work(load: () => Promise<Workspace>): Promise<void>
+  /** Opens the workspace that `load` returns, for example from a file or from browser storage. */
+  workspace(load: () => Promise<Workspace>): Promise<void>
   /** Opens files that the user dropped or chose, each kind in its own view. */
   files(files: readonly File[]): Promise<void>
 }
 
-// Not needed for the first paint, unless the address holds a link.
-const linking = () => import('../../runtime/share-link/share-run.ts')
-const catalog = () => import('../../content/scenario-registry.ts')
-const roster = () => import('../../content/protocol-registry.ts')
+// Loaded lazily: not needed for the first paint unless the URL contains a share link.
+const importShareLink = () => import('../../runtime/share-link/share-run.ts')
+const importScenarios = () => import('../../content/scenario-registry.ts')
+const importProtocols = () => import('../../content/protocol-registry.ts')
 
 export async function openPreset(id: string, variant?: string): Promise<Workspace> {
-  const [{ loadScenario }, { loadProtocolFor: protocolOf }] = await Promise.all([catalog(), roster()])
+  const [{ loadScenario }, { loadProtocolFor }] = await Promise.all([importScenarios(), importProtocols()])
   const origin = await loadScenario(id)
-  return presetOf(origin, await protocolOf(origin), variant)
+  return createPresetWorkspace(origin, await loadProtocolFor(origin), variant)
 }
 
-/** What the lab opens on where nothing else is asked for. */
-export const openFirst = (): Promise<Workspace> => openingAs('opening')
+export const openDefaultWorkspace = (): Promise<Workspace> => openDefaultVariant('opening')
 
-/** The first ten seconds: a cluster that nobody has broken yet. */
-export const openWelcome = (): Promise<Workspace> => openingAs('welcome')
+export const openWelcomeWorkspace = (): Promise<Workspace> => openDefaultVariant('welcome')
 
-async function openingAs(variant: string): Promise<Workspace> {
+async function openDefaultVariant(variant: string): Promise<Workspace> {
   const { scenario, protocol } = await loadDefaultScenario()
-  return presetOf(scenario, protocol, variant)
+  return createPresetWorkspace(scenario, protocol, variant)
 }
 
-function presetOf(origin: Scenario, protocol: Protocol, variant?: string): Workspace {
+function createPresetWorkspace(origin: Scenario, protocol: Protocol, variant?: string): Workspace {
   const scenario = variant === undefined ? origin : applyVariant(origin, variant)
   const player = createPlayer({ run: createRun(scenario, protocol), variant, at: 0 })
   return { origin, isPreset: true, protocol, player }
 }
 
 /** Creates the run of a link and records it to its end. Throws a `LinkError` if the run is invalid or exceeds its budget. */
-async function vet(
-  { origin, isPreset, scenario, authored: told }: OpenedRun,
+async function createValidatedRun(
+  { origin, isPreset, scenario, authored }: OpenedRun,
   protocol: Protocol,
-  task?: Task,
+  task?: LongTaskContext,
 ): Promise<Run> {
-  const { toLinkError: inWords } = await import('../../runtime/share-link/error.ts')
-  // All the checks come with it, and the first paint needs none of them.
-  const { assertKnownCheckIds: refuseUnknownNames } = await import('../../runtime/verdicts.ts')
+  const { toLinkError } = await import('../../runtime/share-link/error.ts')
+  // Imported lazily because it pulls in all checkers, which the first paint does not need.
+  const { assertKnownCheckIds } = await import('../../runtime/verdicts.ts')
   try {
-    if (!isPreset) refuseUnknownNames(origin, protocol)
-    const run = createRun(scenario, protocol, told)
-    await playThrough(run, task)
+    if (!isPreset) assertKnownCheckIds(origin, protocol)
+    const run = createRun(scenario, protocol, authored)
+    await recordRunWithProgress(run, task)
     return run
   } catch (error) {
-    throw inWords(error)
+    throw toLinkError(error)
   }
 }
 
-/** Paused at the moment that the link names. Throws a `LinkError` in words, and has changed nothing then. */
-export async function openShared(text: string, task?: Task): Promise<Workspace> {
-  const [
-    { openShareLink: openLink, hasCustomText: bringsWords },
-    { scenarioIds, loadScenario },
-    { loadProtocolFor: protocolOf },
-  ] = await Promise.all([linking(), catalog(), roster()])
-  const opened = await openLink(text, { ids: scenarioIds, loadScenario, loadProtocolFor: protocolOf })
+/** Opens a share link, paused at the linked moment. Throws a user-readable `LinkError`, without side effects. */
+export async function openSharedLink(text: string, task?: LongTaskContext): Promise<Workspace> {
+  const [{ openShareLink, hasCustomText }, { scenarioIds, loadScenario }, { loadProtocolFor }] = await Promise.all([
+    importShareLink(),
+    importScenarios(),
+    importProtocols(),
+  ])
+  const opened = await openShareLink(text, { ids: scenarioIds, loadScenario, loadProtocolFor })
   const { origin, isPreset, variant, scenario, moment, shared } = opened
-  const protocol = await protocolOf(scenario)
-  const run = await vet(opened, protocol, task)
+  const protocol = await loadProtocolFor(scenario)
+  const run = await createValidatedRun(opened, protocol, task)
   const at = Math.min(moment?.at ?? 0, run.plan.endsAt)
   const player = createPlayer({ run, variant, at, steps: moment?.steps, isPreparedDemo: true })
   return {
@@ -135,8 +129,8 @@ export async function openShared(text: string, task?: Task): Promise<Workspace> 
     isPreset,
     protocol,
     player,
-    sent: run.plan.script,
-    hasSentWords: bringsWords(opened),
+    sharedScript: run.plan.script,
+    hasCustomText: hasCustomText(opened),
     ...(shared && { shared }),
   }
 }

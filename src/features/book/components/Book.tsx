@@ -1,5 +1,5 @@
 import { use, type ReactNode } from 'react'
-import { Mark } from '../../../ui/components/Icon.tsx'
+import { Logo } from '../../../ui/components/Icon.tsx'
 import { strings } from '../strings.ts'
 import { AroundContext, type Around } from './around.ts'
 import { Head } from './Article.tsx'
@@ -12,7 +12,7 @@ export function Book({ around, foot, children }: { around: Around; foot?: ReactN
       <div className="book">
         <header className="book-header">
           <a href={lab}>
-            <Mark />
+            <Logo />
             {strings.faultline()}
           </a>
           <a href={contents}>{strings.theBook()}</a>

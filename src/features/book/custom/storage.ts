@@ -1,5 +1,5 @@
 import { isRecord } from '../../../core/engine/errors.ts'
-import { fromJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
+import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { strings } from '../strings.ts'
 
 /** Somebody's own chapter, which this tab keeps: `?essay=own` shows it, also after a reload. */
@@ -31,7 +31,7 @@ export async function openChapterFile(file: File, lab: string): Promise<string |
 }
 
 export function ownChapter(): OwnChapter | undefined {
-  const own = fromJson(kept.read())
+  const own = tryParseJson(kept.read())
   if (!isRecord(own)) return undefined
   const { file, markdown } = own
   return { file: String(file), markdown: typeof markdown === 'string' ? markdown : null }

@@ -6,7 +6,7 @@ import { getSettingKey, getDefaultSetting } from '../../../view-model/essay/figu
 import { seekToKeyMoment, skipWarmUp } from '../../../view-model/essay/key-moment.ts'
 import { createPlayer, type UntimedIntervention, type Player } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
-import { inTurns } from '../../../ui/state/time-slicing.ts'
+import { runTimeSliced } from '../../../ui/state/time-slicing.ts'
 import { doAgain } from './replay-actions.ts'
 import { BETWEEN_SHOWINGS_MS, isShownUnasked, SHOWINGS, speedOfShowing } from './autoplay.ts'
 
@@ -282,5 +282,5 @@ export class FigureController {
 
 /** In turns, so that the page scrolls on meanwhile. */
 function playUntil({ timeline }: Run, at: Micros): Promise<void> {
-  return inTurns(() => timeline.frontier.at >= at || !timeline.advanceStep())
+  return runTimeSliced(() => timeline.frontier.at >= at || !timeline.advanceStep())
 }

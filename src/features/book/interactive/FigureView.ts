@@ -4,8 +4,8 @@ import type { Figure, FigureCaption } from '../../../view-model/essay/figure.ts'
 import { getAuthoredCaption, getPrecomputedCaption } from '../../../view-model/essay/authored-caption.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
 import { mountStrip } from '../../../ui/timeline/strip/mount.ts'
-import { lookTogether } from '../../../ui/state/throttled-subscribe.ts'
-import { keepTime } from '../../../ui/state/animation-loop.ts'
+import { subscribeThrottled } from '../../../ui/state/throttled-subscribe.ts'
+import { startAnimationLoop } from '../../../ui/state/animation-loop.ts'
 import { strings } from '../strings.ts'
 import { leadToLab } from './lab-link.ts'
 import { FigureController, type Surroundings } from './FigureController.ts'
@@ -117,8 +117,8 @@ export class FigureView {
     // What is said of many runs would be untrue of one that was touched.
     const options = { onAct: table ? undefined : onAct, fail }
     this.stage = strip ? mountStrip(svg, player.run(), strip) : mountFigure(svg, player, options)
-    this.stops = [this.stage.stop, keepTime(player, fail)]
-    if (running.figure.runs === 'live') this.stops.push(lookTogether(player, () => this.look()))
+    this.stops = [this.stage.stop, startAnimationLoop(player, fail)]
+    if (running.figure.runs === 'live') this.stops.push(subscribeThrottled(player, () => this.look()))
     else this.stops.push(player.onFrame(() => this.showShare()))
     this.box.toggleAttribute('data-awake', true)
   }

@@ -58,12 +58,12 @@ export function Invitation({ lecturer, question, isDeserted }: InvitationProps) 
               : isDeserted && strings.nobodyYet())}
       </output>
       {stuffed !== undefined && (
-        <Button look="link" className="text-14" onClick={() => recount(stuffed)}>
+        <Button variant="link" className="text-14" onClick={() => recount(stuffed)}>
           {strings.recount()}
         </Button>
       )}
       {trouble === undefined && isDeserted && (
-        <Button look="link" className="text-14" onClick={() => useUi.getState().openDrawer('room')}>
+        <Button variant="link" className="text-14" onClick={() => useUi.getState().openDrawer('room')}>
           {strings.whatToDo()}
         </Button>
       )}

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react'
-import { box } from '../../../ui/components/TextArea.tsx'
+import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import type { Asked } from './storage.ts'
 import { changeAsked } from './store.ts'
 import { strings } from './strings.ts'
@@ -24,7 +24,7 @@ export function ManualCount({ asked: { id, stop, hands }, onDone }: { asked: Ask
             autoComplete="off"
             maxLength={4}
             aria-label={strings.handsFor({ number: place + 1 })}
-            className={`${box} h-11 w-20! text-end`}
+            className={`${textFieldClass} h-11 w-20! text-end`}
             value={count || ''}
             onKeyDown={onKeyDown}
             onChange={({ target }) =>

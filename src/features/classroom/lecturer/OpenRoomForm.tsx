@@ -1,6 +1,6 @@
 import { useEffect, useState, type SyntheticEvent } from 'react'
 import { Button } from '../../../ui/components/Button.tsx'
-import { box } from '../../../ui/components/TextArea.tsx'
+import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { loadMqtt } from '../connection.ts'
 import { broker } from '../state.ts'
 import { keepLogin, loginAt } from './storage.ts'
@@ -42,7 +42,7 @@ export function OpenRoomForm({ onOpen }: { onOpen: () => void }) {
                 type={field === 'username' ? 'text' : 'password'}
                 autoComplete={field === 'username' ? field : 'current-password'}
                 autoCapitalize="none"
-                className={`${box} mt-1 h-11 font-normal`}
+                className={`${textFieldClass} mt-1 h-11 font-normal`}
                 value={login[field]}
                 onChange={({ target }) => setLogin({ ...login, [field]: target.value })}
               />
@@ -60,7 +60,7 @@ export function OpenRoomForm({ onOpen }: { onOpen: () => void }) {
         </>
       )}
       <div className="flex flex-wrap gap-2">
-        <Button type="submit" look="filled">
+        <Button type="submit" variant="filled">
           {strings.open()}
         </Button>
         {isOpening && <Button onClick={closeRoom}>{strings.cancel()}</Button>}

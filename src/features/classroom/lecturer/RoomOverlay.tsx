@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { listenForShortcuts } from '../../../ui/browser/page-keys.ts'
+import { listenForShortcuts } from '../../../ui/browser/keyboard-shortcuts.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 import { useOpener, usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -9,7 +9,7 @@ import { CaptionBox } from '../../lesson/caption/CaptionBox.tsx'
 import { putInto, turn } from '../../lecture/playback/navigate.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { Bars, scoreText, sumOf } from '../Bars.tsx'
-import { dayText } from '../../../ui/locale/calendar-day.ts'
+import { formatEpochDay } from '../../../ui/locale/calendar-day.ts'
 import { strings as room } from '../strings.ts'
 import { ManualCount } from './ManualCount.tsx'
 import { votesBefore } from './save.ts'
@@ -44,7 +44,7 @@ export function RoomOverlay() {
     return (
       <aside aria-label={strings.wall()} className="wall">
         <p className="text-24 font-bold">{strings.wasClosed()}</p>
-        <Button look="outline" className="text-14" onClick={() => changeAsked(asked.id, { isClosed: false })}>
+        <Button variant="outline" className="text-14" onClick={() => changeAsked(asked.id, { isClosed: false })}>
           {strings.openAgain()}
         </Button>
       </aside>
@@ -60,7 +60,7 @@ export function RoomOverlay() {
           <output className="wall-score">{scoreText(options, counts)}</output>
           {before && (
             <p className="text-20 text-muted">
-              {strings.earlier({ day: dayText(before.day), score: scoreText(options, before.counts) })}
+              {strings.earlier({ day: formatEpochDay(before.day), score: scoreText(options, before.counts) })}
             </p>
           )}
         </aside>
@@ -89,7 +89,7 @@ export function RoomOverlay() {
         {lecturer && <Invitation lecturer={lecturer} question={open?.id} isDeserted={isDeserted} />}
         {open && isCountingHands && <ManualCount key={open.id} asked={open} onDone={goOn} />}
         {open && (
-          <Button look="outline" className="text-14" aria-keyshortcuts="Enter PageDown" onClick={goOn}>
+          <Button variant="outline" className="text-14" aria-keyshortcuts="Enter PageDown" onClick={goOn}>
             {strings.closeVote()}
           </Button>
         )}

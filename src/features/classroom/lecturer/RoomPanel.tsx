@@ -1,7 +1,7 @@
 import { shortRoomCode } from '../../../runtime/classroom/room-code.ts'
 import type { LecturerState } from '../../../runtime/classroom/lecturer.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { Panel } from '../../../ui/components/Panel.tsx'
+import { DrawerPanel } from '../../../ui/components/DrawerPanel.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
@@ -24,7 +24,7 @@ export function RoomPanel() {
   const trouble = useRoom(troubleText)
   const hasResults = asked.length + exercises.length > 0
   return (
-    <Panel title={strings.title()} onClose={closePanel}>
+    <DrawerPanel title={strings.title()} onClose={closePanel}>
       <div className="mb-6 flex flex-col items-start gap-3">
         {lecturer?.isOwn ? <Open lecturer={lecturer} /> : <OpenRoomForm onOpen={closePanel} />}
         <output className="text-14 font-semibold empty:hidden">{trouble}</output>
@@ -41,7 +41,7 @@ export function RoomPanel() {
       <p className="mb-8 text-14 text-muted">{strings.aboutHands()}</p>
       {exercises.length > 0 && (
         <Section title={strings.exercises()}>
-          <Button look="outline" onClick={() => useUi.getState().openDrawer('marks')}>
+          <Button variant="outline" onClick={() => useUi.getState().openDrawer('marks')}>
             {strings.showMarks()}
           </Button>
           <p className="mt-2 text-14 text-muted">{strings.aboutMarks()}</p>
@@ -49,11 +49,11 @@ export function RoomPanel() {
       )}
       <Votes />
       {hasResults && !lecturer && (
-        <Button look="link" className="text-14" onClick={forgetResults}>
+        <Button variant="link" className="text-14" onClick={forgetResults}>
           {strings.forget()}
         </Button>
       )}
-    </Panel>
+    </DrawerPanel>
   )
 }
 
@@ -72,10 +72,10 @@ function Open({ lecturer: { code, inbox: box, dropped } }: { lecturer: LecturerS
       {box.connected.size === 0 && <p className="text-14 text-muted">{strings.waysOut()}</p>}
       {dropped > 0 && <p className="text-14">{room.dropped({ count: dropped })}</p>}
       <div className="flex flex-wrap gap-2">
-        <Button look="outline" onClick={toggleCode}>
+        <Button variant="outline" onClick={toggleCode}>
           {isCodeUp ? strings.hideCode() : strings.showCode()}
         </Button>
-        <Button look="outline" onClick={closeRoom}>
+        <Button variant="outline" onClick={closeRoom}>
           {strings.close()}
         </Button>
       </div>
@@ -105,7 +105,7 @@ function Votes() {
       ))}
       {lecture && answered.some((each) => isAskedIn(lecture, each)) ? (
         <>
-          <Button look="outline" onClick={() => void saveVotes(lecture)}>
+          <Button variant="outline" onClick={() => void saveVotes(lecture)}>
             {strings.save()}
           </Button>
           <p className="mt-2 text-14 text-muted">{strings.aboutSaving()}</p>

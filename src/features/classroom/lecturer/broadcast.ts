@@ -9,7 +9,7 @@ import { encodeLecture, toAudienceLecture } from '../../../runtime/share-link/le
 import type { Run } from '../../../runtime/run.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { placeOf, useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { getLecturePosition, useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { linkAtOnce } from '../../share/linkTo.ts'
 import { toLinkMoment } from '../../../ui/state/link-moment.ts'
 import { sumOf } from '../Bars.tsx'
@@ -26,7 +26,7 @@ export const numberOfLecture = memoizeWeak((lecture: Lecture) =>
 export function questionOf(work: Workspace): { readonly asked: Asked; readonly isOpen: boolean } | undefined {
   const { stop, answer } = work.player.getState().stop ?? {}
   if (stop?.ask === undefined || !stop.options?.length) return undefined
-  const { lecture: given, part = 0 } = placeOf(work) ?? {}
+  const { lecture: given, part = 0 } = getLecturePosition(work) ?? {}
   const lecture = given ? numberOfLecture(given) : undefined
   const id = hashToUint32(`${lecture} ${part} ${hashQuestion(stop)}`)
   const { hands = [], isClosed = false } = useRoom.getState().asked.find((each) => each.id === id) ?? {}
@@ -34,7 +34,7 @@ export function questionOf(work: Workspace): { readonly asked: Asked; readonly i
 }
 
 export function partOf(work: Workspace): LecturePart | undefined {
-  const { lecture, part = 0 } = placeOf(work) ?? {}
+  const { lecture, part = 0 } = getLecturePosition(work) ?? {}
   return lecture?.parts[part]
 }
 

@@ -6,7 +6,7 @@ import { keepLecture, refreshLectures, useLectures } from '../../lecture/storage
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { newId } from '../../saved-work/records.ts'
 import { sumOf } from '../Bars.tsx'
-import { today } from '../../../ui/locale/calendar-day.ts'
+import { getEpochDay } from '../../../ui/locale/calendar-day.ts'
 import type { Asked } from './storage.ts'
 import { numberOfLecture } from './broadcast.ts'
 import { countsAt, useRoom } from './store.ts'
@@ -34,7 +34,7 @@ export async function saveVotes(given: Lecture): Promise<void> {
   const votesIn = (place: number) =>
     asked
       .filter((each) => isAskedIn(given, each) && each.part === place)
-      .map((each) => ({ day: today(), question: hashQuestion(each.stop), counts: countsAt(each, box) }))
+      .map((each) => ({ day: getEpochDay(), question: hashQuestion(each.stop), counts: countsAt(each, box) }))
       .filter(({ counts }) => sumOf(counts) > 0)
   await keepLecture(id, {
     ...lecture,

@@ -59,7 +59,7 @@ function Line({ phone: { session: seat, status, broadcast: said } }: { phone: Ph
       {isFollowing && status !== 'over' && (
         <Button onClick={() => useView.setState({ lab: 'taking' })}>{strings.stopFollowing()}</Button>
       )}
-      <Button look={isAsked ? 'filled' : 'outline'} onClick={() => useView.setState({ isInFront: true })}>
+      <Button variant={isAsked ? 'filled' : 'outline'} onClick={() => useView.setState({ isInFront: true })}>
         {isAsked ? strings.vote() : name}
       </Button>
     </aside>

@@ -2,7 +2,7 @@ import { useEffect, useState, type SyntheticEvent } from 'react'
 import { parseRoomCode, shortRoomCode } from '../../../runtime/classroom/room-code.ts'
 import type { PhoneState } from '../../../runtime/classroom/student.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { box } from '../../../ui/components/TextArea.tsx'
+import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { loadMqtt } from '../connection.ts'
 import { broker, roomInAddress } from '../state.ts'
 import { joinRoom } from './store.ts'
@@ -39,12 +39,12 @@ export function JoinForm({ phone }: { phone: PhoneState | null }) {
               enterKeyHint="go"
               maxLength={24}
               aria-invalid={isNoCode}
-              className={`${box} mt-1 h-18 text-center font-mono text-[2.5rem]! font-bold tracking-widest uppercase`}
+              className={`${textFieldClass} mt-1 h-18 text-center font-mono text-[2.5rem]! font-bold tracking-widest uppercase`}
               value={text}
               onChange={({ target }) => setText(target.value)}
             />
           </label>
-          <Button type="submit" look="filled" className="min-h-12">
+          <Button type="submit" variant="filled" className="min-h-12">
             {strings.enter()}
           </Button>
           <output className="font-semibold">{isNoCode ? strings.noCode() : phone && statusText(phone)}</output>

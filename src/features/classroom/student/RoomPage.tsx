@@ -3,8 +3,8 @@ import { SHORT_CODE_LENGTH, shortRoomCode } from '../../../runtime/classroom/roo
 import { getCurrentChoice, isVoteCounted, type PhoneState } from '../../../runtime/classroom/student.ts'
 import { decodeQuestionLink } from '../../../runtime/classroom/question.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { Mark } from '../../../ui/components/Icon.tsx'
-import { Over } from '../../../ui/components/FullPageDialog.tsx'
+import { Logo } from '../../../ui/components/Icon.tsx'
+import { Modal } from '../../../ui/components/FullPageDialog.tsx'
 import { useOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { broker, roomInAddress } from '../state.ts'
@@ -20,13 +20,13 @@ export function RoomPage() {
   const { phone, isElsewhere } = usePhone()
   const isIn = phone?.broadcast && phone.status !== 'over' && !isElsewhere
   return (
-    <Over
+    <Modal
       aria-label={strings.page()}
       className="flex-col overflow-y-auto bg-bg text-ink open:flex"
       onClose={() => (isIn ? useView.setState({ isInFront: false }) : leaveRoom())}
     >
       <header className="flex min-h-13 shrink-0 items-center gap-3 border-b border-line pe-2 ps-4">
-        <Mark />
+        <Logo />
         <p className="flex-1 font-mono text-20 font-bold">{phone?.broadcast && shortRoomCode(phone.session.code)}</p>
         <Button className="text-14" onClick={leaveRoom}>
           {strings.leave()}
@@ -35,13 +35,13 @@ export function RoomPage() {
       <div className="mx-auto flex w-full max-w-160 flex-1 flex-col gap-4 p-4">
         {phone && isElsewhere ? (
           <Told text={strings.elsewhere()}>
-            <Button look="filled" onClick={() => joinRoom(phone.session.code)}>
+            <Button variant="filled" onClick={() => joinRoom(phone.session.code)}>
               {strings.takePartHere()}
             </Button>
           </Told>
         ) : phone?.status === 'over' ? (
           <Told text={strings.over()}>
-            <Button look="filled" onClick={leaveRoom}>
+            <Button variant="filled" onClick={leaveRoom}>
               {strings.toLab()}
             </Button>
           </Told>
@@ -51,7 +51,7 @@ export function RoomPage() {
           <JoinForm phone={phone} />
         )}
       </div>
-    </Over>
+    </Modal>
   )
 }
 
@@ -124,7 +124,7 @@ function Ways({ phone, isAsked }: { phone: PhoneState; isAsked: boolean }) {
       {ways.map(({ name, go }, place) => (
         <Button
           key={name}
-          look={place === 0 && !isAsked ? 'filled' : 'outline'}
+          variant={place === 0 && !isAsked ? 'filled' : 'outline'}
           className="min-h-12 rounded-card!"
           onClick={go}
         >

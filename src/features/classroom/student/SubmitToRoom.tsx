@@ -20,7 +20,7 @@ export function SubmitToRoom({ link }: { link: string }) {
   return (
     <div className="mb-5 flex flex-col gap-2">
       {!isOver && (
-        <Button look={last?.link === link ? 'outline' : 'filled'} className="min-h-12" onClick={handIn}>
+        <Button variant={last?.link === link ? 'outline' : 'filled'} className="min-h-12" onClick={handIn}>
           {last && last.link !== link ? strings.handInAgain() : strings.handIn()}
         </Button>
       )}

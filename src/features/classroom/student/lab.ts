@@ -8,8 +8,8 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { setPlayhead, showStop, simulateToStep, type StopAnswer } from '../../../runtime/player/session.ts'
 import { getStopKey } from '../../../runtime/player/stops.ts'
 import { useOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { openShared, type Opener, type Workspace } from '../../../ui/state/workspace.ts'
-import { leave, placeOf } from '../../../ui/state/lecture-position.ts'
+import { openSharedLink, type WorkspaceOpener, type Workspace } from '../../../ui/state/workspace.ts'
+import { leaveLecture, getLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { markKept } from '../../saved-work/unsaved.ts'
 import { complain } from '../../share/open.ts'
 import { openLinked } from '../../lecture/open-link.ts'
@@ -61,12 +61,12 @@ export function useFollowing(): void {
     if (!isWanted || part === undefined || followed.get(work.player) === part) return undefined
     let isLate = false
     const open = async () => {
-      const next = await openShared(part)
+      const next = await openSharedLink(part)
       if (isLate) return
       followed.set(next.player, part)
       putAside(work)
-      leave(next)
-      await opener.work(() => Promise.resolve(next))
+      leaveLecture(next)
+      await opener.workspace(() => Promise.resolve(next))
     }
     open().catch(complain)
     return () => {
@@ -114,14 +114,18 @@ function putAside(work: Workspace): void {
   markKept(work)
 }
 
-export async function doExercise(exercise: NonNullable<Broadcast['exercise']>, present: Workspace, opener: Opener) {
+export async function doExercise(
+  exercise: NonNullable<Broadcast['exercise']>,
+  present: Workspace,
+  opener: WorkspaceOpener,
+) {
   useView.setState({ lab: 'own', exercise })
   const open = async () => {
     if (doing?.id !== exercise.id) doing = { id: exercise.id, work: await openLinked(exercise.link) }
     return doing.work
   }
   const asked = askedNow()
-  if (!isExercise(present, exercise.link)) await opener.work(open)
+  if (!isExercise(present, exercise.link)) await opener.workspace(open)
   // A question may have come meanwhile.
   if (askedNow() === asked) useView.setState({ isInFront: false })
 }
@@ -130,6 +134,6 @@ const askedNow = () => usePhone.getState().phone?.broadcast?.question?.id
 
 /** Whether that work is the one part of the lecture that the link holds. */
 export function isExercise(work: Workspace, link: string): boolean {
-  const lecture = placeOf(work)?.lecture
+  const lecture = getLecturePosition(work)?.lecture
   return lecture ? encodeLecture(lecture) === link : false
 }

@@ -4,7 +4,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { groupsOf, type Group } from './groups.ts'
 import { ledgerAt } from './settled.ts'
 import { strings } from './strings.ts'
@@ -14,7 +14,7 @@ const MOST = 6
 /** What the clients were told, and what has become of it: one row for all that have the same end. */
 export function ClientResults() {
   const [isWhole, setWhole] = useState(false)
-  const { groups, total, clients } = useView((player) => toldAt(player, isWhole ? Infinity : MOST))
+  const { groups, total, clients } = usePlayerSelector((player) => toldAt(player, isWhole ? Infinity : MOST))
   const [one, ...others] = clients
   if (one === undefined) return null
   const title = others.length === 0 ? strings.oneTold({ client: one }) : strings.clientsTold()
@@ -26,7 +26,7 @@ export function ClientResults() {
         ))}
       </ul>
       {(isWhole || groups.length < total) && (
-        <Button look="link" className="text-14" onClick={() => setWhole(!isWhole)}>
+        <Button variant="link" className="text-14" onClick={() => setWhole(!isWhole)}>
           {isWhole ? strings.showLast() : strings.showAll({ count: total })}
         </Button>
       )}
@@ -120,7 +120,7 @@ function Each({ rows, chosen }: { rows: Group['rows']; chosen: string | undefine
       )}
       {one?.lostAt !== undefined && time !== undefined && (
         <Button
-          look="link"
+          variant="link"
           className="text-14"
           aria-label={strings.showLoss({ write: one.request, time })}
           onClick={() => player.seek(one.lostAt ?? 0)}

@@ -1,14 +1,16 @@
 import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
 import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
 import { Section } from '../../../ui/components/Section.tsx'
-import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { useChange } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
 import { rowsOf } from './differing.ts'
 import { strings } from './strings.ts'
 
 /** After one's own act: only what it has changed, beside the story's run at the same moment. */
 export function Differences() {
-  const isActedUpon = useView((player) => getUserEditsUpTo(player.run().plan, player.getState().at).length > 0)
+  const isActedUpon = usePlayerSelector(
+    (player) => getUserEditsUpTo(player.run().plan, player.getState().at).length > 0,
+  )
   return isActedUpon && <Table />
 }
 
@@ -16,7 +18,7 @@ function Table() {
   const player = usePlayer()
   const { plan } = player.run()
   const change = useChange()
-  const isOver = useView((each) => each.getState().at >= plan.endsAt)
+  const isOver = usePlayerSelector((each) => each.getState().at >= plan.endsAt)
   // The story's column would answer what is still asked.
   if (!change || getUnansweredQuestions(plan, player.session()).length > 0) return null
   const rows = rowsOf(change.apart, plan, isOver)

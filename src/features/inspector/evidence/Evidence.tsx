@@ -1,4 +1,4 @@
-import { lazily } from '../../../ui/components/lazy-component.tsx'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { GoalInFull } from '../../lesson/GoalLine.tsx'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { FailureCombinations } from './FailureCombinations.tsx'
@@ -11,8 +11,8 @@ import { Recap } from './Recap.tsx'
 import { Replicas } from './Replicas.tsx'
 import { strings } from './strings.ts'
 
-const Flights = lazily(() => import('./InFlightMessages.tsx'), 'InFlightMessages')
-const Measures = lazily(() => import('./Measures.tsx'), 'Measures')
+const Flights = lazyComponent(() => import('./InFlightMessages.tsx'), 'InFlightMessages')
+const Measures = lazyComponent(() => import('./Measures.tsx'), 'Measures')
 
 /** What the run shows: what clients were told, who has what, what was promised; behind folds what few need. */
 export function Evidence() {

@@ -8,7 +8,7 @@ import {
   type FailureCombination,
 } from '../../../view-model/narration/failure-combinations.ts'
 import { Section } from '../../../ui/components/Section.tsx'
-import { usePlayer, usePlayerState, useView } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
 
 /** Of watching: all are seen to be up before some of them crash. */
@@ -19,7 +19,7 @@ export function FailureCombinations() {
   const player = usePlayer()
   usePlayerState()
   // Red would give the answer away.
-  const isHidden = useView(isOutcomeHidden)
+  const isHidden = usePlayerSelector(isOutcomeHidden)
   const run = player.run()
   const all = getFailureCombinations(run)
   if (!all || isHidden) return null

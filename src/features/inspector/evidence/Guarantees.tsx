@@ -1,22 +1,28 @@
 import { useState, type ReactNode } from 'react'
 import { formatViolationTime, getNodeName } from '../../../view-model/scene/display-names.ts'
 import { Section } from '../../../ui/components/Section.tsx'
-import { showEvidence, inspect, showOperation } from '../../../ui/state/reveal.ts'
-import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
+import { showEvidence, inspectNode, showOperation } from '../../../ui/state/inspector-actions.ts'
+import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
-import { pledgesAt, type GuaranteeStatus } from '../../../ui/state/guarantee-status.ts'
+import { getGuaranteeList, type GuaranteeStatus } from '../../../ui/state/guarantee-status.ts'
 import { strings } from './strings.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { linearizationAt } from '../../../runtime/verdicts.ts'
 import { humanizeText } from '../../../view-model/scene/narrate.ts'
 import { formatHistoryOp, formatRequest } from '../../../view-model/scene/format-requests.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { lazily } from '../../../ui/components/lazy-component.tsx'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 
 /** What is promised here, and whether it was kept up to now. */
 export function Guarantees() {
-  const { first, rest, isBegun, isJudged, isOver } = useView(pledgesAt)
+  const {
+    primary: first,
+    rest,
+    hasStarted: isBegun,
+    showsStatus: isJudged,
+    hasEnded: isOver,
+  } = usePlayerSelector(getGuaranteeList)
   if (first.length + rest.length === 0) return null
   return (
     <Section title={isJudged || first.length === 0 ? strings.promises() : strings.atStake({ count: first.length })}>
@@ -43,7 +49,7 @@ function List({ pledges, isJudged, isOver }: ListProps) {
   return (
     <ul>
       {pledges.map((pledge) => {
-        const { check, title, why, isExplained } = pledge
+        const { check, title, why, needsExplanation: isExplained } = pledge
         const isOpen = open === check && isJudged
         return (
           <li key={check} className="border-t border-line">
@@ -52,7 +58,7 @@ function List({ pledges, isJudged, isOver }: ListProps) {
               aria-expanded={isOpen}
               onClick={() => {
                 setOpen(isOpen ? undefined : check)
-                if (pledge.stands === 'broken' && !isOpen) showEvidence(player, pledge)
+                if (pledge.status === 'broken' && !isOpen) showEvidence(player, pledge)
               }}
               className="flex min-h-11 w-full items-baseline justify-between gap-4 py-2 text-start outline-offset-[-3px]"
             >
@@ -74,7 +80,7 @@ function List({ pledges, isJudged, isOver }: ListProps) {
 function Standing({ pledge, isOver }: { pledge: GuaranteeStatus; isOver: boolean }) {
   const { plan } = usePlayer().run()
   const look = 'shrink-0 text-end text-14'
-  switch (pledge.stands) {
+  switch (pledge.status) {
     case 'broken':
       return (
         <span className={`${look} font-bold text-lost`}>
@@ -96,7 +102,7 @@ function Standing({ pledge, isOver }: { pledge: GuaranteeStatus; isOver: boolean
   }
 }
 
-const OrderWithPlaces = lazily(async () => {
+const OrderWithPlaces = lazyComponent(async () => {
   const { OrderWithPlaces: Part } = await import('../../history-checker/Why.tsx')
   return { Part }
 }, 'Part')
@@ -109,7 +115,7 @@ function Shown({ pledge }: { pledge: GuaranteeStatus }) {
   const player = usePlayer()
   const { plan } = player.run()
   const selection = useUi((ui) => ui.selection)
-  const { check, stands, why, evidence } = pledge
+  const { check, status: stands, why, evidence } = pledge
   const { operations = [], nodes = [] } = evidence
   const records = player.world().operations.filter(({ op }) => operations.includes(op.id))
   return (
@@ -127,7 +133,7 @@ function Shown({ pledge }: { pledge: GuaranteeStatus }) {
             </Evidence>
           ))}
           {nodes.map((id) => (
-            <Evidence key={id} onPick={() => inspect(id)}>
+            <Evidence key={id} onPick={() => inspectNode(id)}>
               {getNodeName(plan, id)}
             </Evidence>
           ))}
@@ -143,7 +149,7 @@ function Evidence(props: { isPressed?: boolean; onPick: () => void; children: Re
   return (
     <li>
       <Button
-        look="outline"
+        variant="outline"
         className="bg-bg text-14 aria-pressed:border-ink aria-pressed:outline-2 aria-pressed:outline-ink"
         aria-pressed={isPressed}
         onClick={onPick}
@@ -156,7 +162,7 @@ function Evidence(props: { isPressed?: boolean; onPick: () => void; children: Re
 
 /** The longest order that the calls have, and why the one that is left over fits nowhere in it. */
 function NoOrder() {
-  const found = useView(noOrderAt)
+  const found = usePlayerSelector(noOrderAt)
   const select = useUi((ui) => ui.select)
   const selected = useUi(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
   const culprit = found?.calls.find(({ id }) => id === found.culprit)

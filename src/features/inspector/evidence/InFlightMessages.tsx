@@ -8,14 +8,14 @@ import { intervene } from '../../../ui/state/intervene.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
 
 const MOST = 40
 
 /** Every message on its way, counted by kind, to be acted upon without aiming at it. */
 export function InFlightMessages() {
-  const { kinds, more } = useView(flightsAt)
+  const { kinds, more } = usePlayerSelector(flightsAt)
   if (kinds.length === 0) return <p className="text-14 text-muted">{strings.nothingFlies()}</p>
   return (
     <>
@@ -60,7 +60,7 @@ function OneFlight({ birth, when, pill }: Shown) {
         aria-haspopup="menu"
         onClick={(event) => {
           const { left, bottom } = event.currentTarget.getBoundingClientRect()
-          openMenu({ kind: 'message', birth }, { x: left, y: bottom })
+          openMenu({ kind: 'message', messageId: birth }, { x: left, y: bottom })
         }}
       >
         <Icon name="more" />

@@ -2,9 +2,9 @@ import { metricsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { usePlayerState, useView, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { usePrice } from '../../runs/compare/fix-cost.ts'
-import { mendedOf, mendedPair } from '../../../ui/state/variant.ts'
+import { getFixedRun, findFixPair } from '../../../ui/state/variant-runs.ts'
 import { getMetricLabel, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 
@@ -12,7 +12,7 @@ import { strings } from './strings.ts'
 export function Measures() {
   const openDrawer = useUi((ui) => ui.openDrawer)
   const { protocol } = useWorkspace()
-  const measures = useView((player) => Object.entries(metricsAt(player.run(), player.getState().moment)))
+  const measures = usePlayerSelector((player) => Object.entries(metricsAt(player.run(), player.getState().moment)))
   return (
     <>
       <table className="w-full text-14">
@@ -29,7 +29,7 @@ export function Measures() {
         </tbody>
       </table>
       <PriceOfTheFix />
-      <Button look="outline" className="mt-3 text-14" onClick={() => openDrawer('many')}>
+      <Button variant="outline" className="mt-3 text-14" onClick={() => openDrawer('many')}>
         {strings.runOften()}
       </Button>
     </>
@@ -40,9 +40,9 @@ function PriceOfTheFix() {
   const work = useWorkspace()
   const { runs, shown } = usePlayerState()
   const fix = work.origin.variants?.find(({ id }) => id === 'fixed')
-  const pair = fix?.price && mendedPair(runs, shown, work)
+  const pair = fix?.price && findFixPair(runs, shown, work)
   const price = usePrice(pair)
-  const isUntried = fix?.price && !pair && mendedOf(work.player.run(), work) !== undefined
+  const isUntried = fix?.price && !pair && getFixedRun(work.player.run(), work) !== undefined
   if (!fix?.price || !(price || isUntried)) return null
   const text = price?.text ?? ('words' in fix.price ? translate(fix.price.words) : strings.untried())
   return (

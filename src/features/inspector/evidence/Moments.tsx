@@ -1,5 +1,5 @@
 import { formatTime } from '../../../view-model/scene/display-names.ts'
-import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { narrateEvent } from '../../../view-model/scene/narrate.ts'
 import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
 import { strings } from './strings.ts'
@@ -40,7 +40,7 @@ const MOST = 60
 /** What has happened, newest first, in the captions' own words; each leads back to its moment. */
 export function SoFar() {
   const player = usePlayer()
-  const events = useView(() => {
+  const events = usePlayerSelector(() => {
     const run = player.run()
     const { plan, timeline } = run
     return getRecentNarratedEvents(run, player.getState().moment, MOST).map((event) => ({

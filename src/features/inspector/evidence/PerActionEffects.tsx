@@ -4,19 +4,19 @@ import { describeFinding } from '../../../view-model/narration/counterfactual/de
 import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
 import { useEach } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
 import { Section } from '../../../ui/components/Section.tsx'
-import { usePlayerState, useView, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { describeEditWithDuration } from '../../../view-model/narration/counterfactual/describe-action.ts'
 import { Moments } from './Moments.tsx'
 import { strings } from './strings.ts'
 
 /** Where several acts have met: which of them did it. Each is compared with the same run without it. */
 export function PerActionEffects() {
-  const areSeveral = useView((player) => getUserEditsUpTo(player.run().plan, player.getState().at).length > 1)
+  const areSeveral = usePlayerSelector((player) => getUserEditsUpTo(player.run().plan, player.getState().at).length > 1)
   return areSeveral && <Acts />
 }
 
 function Acts() {
-  const { player, sent } = useWorkspace()
+  const { player, sharedScript: sent } = useWorkspace()
   const { moment } = usePlayerState()
   const findings = useEach()
   const run = player.run()

@@ -2,8 +2,8 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { getStopKey, getActiveStops } from '../../../runtime/player/stops.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Section } from '../../../ui/components/Section.tsx'
-import { unbroken } from '../../../ui/browser/non-breaking.ts'
-import { useView } from '../../../ui/state/usePlayer.ts'
+import { withNonBreakingOperators } from '../../../ui/browser/non-breaking-spaces.ts'
+import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { outcomeOf, quoted } from '../../lesson/outcome.ts'
 import { Moments } from './Moments.tsx'
 import { strings } from './strings.ts'
@@ -13,7 +13,7 @@ import { getCues } from '../../../runtime/player/pace.ts'
 
 /** At the end of a told run: what it came to, and whether one had guessed it. */
 export function Recap() {
-  const { moments, guess } = useView(endOf)
+  const { moments, guess } = usePlayerSelector(endOf)
   if (moments.length === 0) return null
   return (
     <Section title={strings.whatHappened()}>
@@ -41,7 +41,7 @@ function endOf(player: Player) {
     moments: whatHappened(plan).map(({ at, text: say, isBroken }) => ({
       key: String(at),
       at,
-      words: unbroken(translate(say)),
+      words: withNonBreakingOperators(translate(say)),
       isBroken,
     })),
     guess: guessIn(player),

@@ -1,7 +1,7 @@
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { Section } from '../../../ui/components/Section.tsx'
-import { inspect } from '../../../ui/state/reveal.ts'
-import { useView } from '../../../ui/state/usePlayer.ts'
+import { inspectNode } from '../../../ui/state/inspector-actions.ts'
+import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { holdingsAt, type Holder, type Holdings, type Span } from './holdings.ts'
 import { Replicated } from '../replicated/Replicated.tsx'
@@ -9,7 +9,7 @@ import { strings } from './strings.ts'
 
 /** Which server has which writes: those that are on the same ones are one span, in its place for all. */
 export function Replicas() {
-  const holdings = useView(holdingsAt)
+  const holdings = usePlayerSelector(holdingsAt)
   if (!holdings) return <Replicated />
   if (holdings.spans.length === 0) return null
   return (
@@ -41,7 +41,7 @@ function Bars({ spans, holders }: Holdings) {
                 <button
                   type="button"
                   className="-my-1.5 min-h-11 min-w-11 pe-2 text-start"
-                  onClick={() => inspect(holder.id)}
+                  onClick={() => inspectNode(holder.id)}
                 >
                   {holder.name}
                   {holder.isDown && <span className="font-normal text-muted"> {strings.down()}</span>}

@@ -7,7 +7,7 @@ import { getVisuals, getCollections } from '../../../view-model/scene/protocol-v
 import { formatRequest } from '../../../view-model/scene/format-requests.ts'
 import { rangeText } from './groups.ts'
 import { isFresh } from './settled.ts'
-import { isAsking } from '../../../ui/state/is-asking.ts'
+import { isAskingQuestion } from '../../../ui/state/is-asking-question.ts'
 import { strings } from './strings.ts'
 
 /** Writes that follow each other and are on the same servers, as far confirmed on each. */
@@ -60,7 +60,7 @@ export function holdingsAt(player: Player): Holdings | undefined {
     const of = fates.get(op.id)
     if (!of || of.liveOn.length + of.inactiveOn.length === 0) continue
     // Who has it lies on the stage; that it is in danger may be what is asked.
-    const fate = of.fate === 'atRisk' && isAsking(player) ? 'kept' : of.fate
+    const fate = of.fate === 'atRisk' && isAskingQuestion(player) ? 'kept' : of.fate
     const has = logs.map(({ node, states }): ItemState | undefined => {
       if (!of.liveOn.includes(node.id) && !of.inactiveOn.includes(node.id)) return undefined
       return states.get(op.id) ?? (of.liveOn.includes(node.id) || node.up === 'down' ? 'plain' : 'out')

@@ -3,7 +3,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { endOf } from './groups.ts'
 import { getOperationRows, type OperationRow } from '../../../view-model/narration/operation-rows.ts'
 import { strings } from '../../../view-model/narration/strings.ts'
-import { isAsking } from '../../../ui/state/is-asking.ts'
+import { isAskingQuestion } from '../../../ui/state/is-asking-question.ts'
 
 /** Of watching. */
 const FRESH_SECONDS = 0.25
@@ -30,7 +30,7 @@ export function ledgerAt(player: Player): readonly OperationRow[] {
     const isAlike = before !== undefined && endOf(before) === endOf(row)
     if (isAlike || !isFresh(row.calledAt, player)) rows.push(row)
   }
-  if (!isAsking(player)) return rows
+  if (!isAskingQuestion(player)) return rows
   return rows.map(({ risk: fate, ...row }) => {
     if (fate !== 'atRisk') return { ...row, ...(fate && { risk: fate }) }
     return { ...row, outcomeText: strings.ok(), detail: '' }

@@ -5,7 +5,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { beliefsOf } from './beliefs.ts'
 import { summaryOf, type NodeSummary, holdingsOf, type StateRow } from './node.ts'
@@ -18,7 +18,7 @@ export function NodeDetails() {
   const player = usePlayer()
   const select = useUi((ui) => ui.select)
   const selected = useUi(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
-  const { nodes, summary } = useView(() => ({
+  const { nodes, summary } = usePlayerSelector(() => ({
     nodes: player.world().nodes.map(({ state: now }) => ({ id: now.id, name: getNodeName(player.run().plan, now.id) })),
     summary: selected === undefined ? undefined : summaryOf(player, selected),
   }))
@@ -47,7 +47,7 @@ export function NodeDetails() {
 
 function One({ summary }: { summary: NodeSummary }) {
   const { id, name, label, up, clock, troubles, rows, isProgram } = summary
-  const beliefs = useView((player) => beliefsOf(player, id))
+  const beliefs = usePlayerSelector((player) => beliefsOf(player, id))
   const state = up === 'down' ? strings.down() : up === 'paused' ? strings.paused({ state: label }) : label
   return (
     <>
@@ -103,14 +103,16 @@ function BreakIt({ node, name }: { node: string; name: string }) {
   const player = usePlayer()
   const openMenu = useUi((ui) => ui.openMenu)
   const target = { kind: 'node', id: node } as const
-  const actions = useView(() => actionsFor(target, player.world(), player.run().plan).filter(({ id }) => OFTEN.has(id)))
+  const actions = usePlayerSelector(() =>
+    actionsFor(target, player.world(), player.run().plan).filter(({ id }) => OFTEN.has(id)),
+  )
   return (
     <Section title={strings.breakIt()}>
       <div className="grid grid-cols-2 gap-2">
         {actions.map(({ id, label, line, form }) => (
           <Button
             key={id}
-            look="outline"
+            variant="outline"
             className="bg-bg"
             onClick={({ currentTarget }) => {
               const { left, bottom } = currentTarget.getBoundingClientRect()
@@ -122,7 +124,7 @@ function BreakIt({ node, name }: { node: string; name: string }) {
           </Button>
         ))}
         <Button
-          look="outline"
+          variant="outline"
           className="bg-bg"
           aria-label={strings.menu({ node: name })}
           aria-haspopup="menu"
@@ -142,7 +144,7 @@ const nothing = new Map<string, never>()
 
 /** The whole cluster to be read or heard, clients too: what the stage shows at a glance, in its own words. */
 function EveryNode() {
-  const nodes = useView((player) => {
+  const nodes = usePlayerSelector((player) => {
     const { plan } = player.run()
     const looks = buildNodeModels(player.world(), plan.protocol, (id) => getNodeName(plan, id), nothing)
     return looks.map(({ id, title }) => {

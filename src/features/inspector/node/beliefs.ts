@@ -4,7 +4,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { formatList, getNodeName, formatTime } from '../../../view-model/scene/display-names.ts'
 import { getNodeView } from '../../../view-model/scene/protocol-view-cache.ts'
 import { isLinkBlocked } from '../../../view-model/scene/link-model.ts'
-import { isAsking } from '../../../ui/state/is-asking.ts'
+import { isAskingQuestion } from '../../../ui/state/is-asking-question.ts'
 import { strings } from './strings.ts'
 
 /** What a node goes by, beside what only the observer knows. */
@@ -48,7 +48,7 @@ export function beliefsOf(player: Player, id: NodeId): readonly Belief[] {
     beliefs.push({ belief: strings.itIs({ time: formatTime(clock, plan) }), truth, isWrong: false })
   }
 
-  if (isAsking(player)) return beliefs
+  if (isAskingQuestion(player)) return beliefs
   const alone = [...run.writeStatusesAt(player.getState().moment).values()].filter(
     ({ fate, liveOn: on }) => fate === 'atRisk' && on.length === 1 && on[0] === id,
   ).length

@@ -1,5 +1,5 @@
 import { Section } from '../../../ui/components/Section.tsx'
-import { useView, usePlayer } from '../../../ui/state/usePlayer.ts'
+import { usePlayerSelector, usePlayer } from '../../../ui/state/usePlayer.ts'
 import { replicatedAt, type Danger, type MatrixNode } from './matrices.ts'
 import { useRef, useEffect, type RefObject, useState } from 'react'
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
@@ -13,7 +13,7 @@ import { translate } from '../../../lib/i18n.ts'
 
 /** What lies on the nodes, aligned, place by place; nothing while nobody holds anything. */
 export function Replicated() {
-  const { places, ...common } = useView(replicatedAt)
+  const { places, ...common } = usePlayerSelector(replicatedAt)
   return places.map(({ title, ...matrix }) => (
     <Section key={title} title={title}>
       <Grid label={title} matrix={matrix} {...common} />

@@ -4,7 +4,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { getHiddenNodes, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { getNodeView, getCollections } from '../../../view-model/scene/protocol-view-cache.ts'
-import { endangeredAt } from '../../../ui/state/at-risk-writes.ts'
+import { getAtRiskWrites } from '../../../ui/state/at-risk-writes.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { matrixOf, type Matrix } from './matrix.ts'
 import { strings } from './strings.ts'
@@ -60,7 +60,7 @@ export function replicatedAt(player: Player): Replicated {
       const columns = matrix.columns.map((column) => ({ ...column, name: getNodeName(plan, column.name) }))
       return { title: translate(place.name), ...matrix, columns }
     }),
-    dangers: isOutcomeHidden(player) ? {} : Object.fromEntries(endangeredAt(run, player.getState().moment)),
+    dangers: isOutcomeHidden(player) ? {} : Object.fromEntries(getAtRiskWrites(run, player.getState().moment)),
   }
 }
 

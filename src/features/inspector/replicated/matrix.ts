@@ -1,5 +1,5 @@
 import { getItemContent, type Item } from '../../../core/engine/visuals.ts'
-import { byName } from '../../../ui/browser/natural-sort.ts'
+import { compareNatural } from '../../../ui/browser/natural-sort.ts'
 
 /** What all nodes hold, aligned: a row a node, in each column what is to be the same. Knows neither React nor the run. */
 
@@ -63,7 +63,7 @@ const columnOf = ({ at, text }: Item): string => String(at ?? text)
 /** Tables by their columns' names. What one node has and another has not is a disagreement too. */
 function tableMatrix(holders: readonly Holder[]): Matrix {
   const all = new Set(holders.flatMap(({ things }) => things.map(columnOf)))
-  const names = [...all].toSorted(byName)
+  const names = [...all].toSorted(compareNatural)
   const { columns, rows } = align(names, holders, columnOf, differOrLack)
   const hidden = Math.max(0, columns.length - MOST)
   if (hidden === 0) return { columns, rows, hidden, isLog: false }

@@ -1,7 +1,7 @@
-import { lazily } from '../../../ui/components/lazy-component.tsx'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { useWorkspace, usePlayer, usePlayerState, useView } from '../../../ui/state/usePlayer.ts'
+import { useWorkspace, usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { About } from '../../lesson/About.tsx'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
@@ -12,13 +12,13 @@ import { describeIntervention } from '../../../view-model/scene/intervention-lab
 import { humanizeText } from '../../../view-model/scene/narrate.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { keysOf } from '../../../ui/components/react-keys.ts'
+import { toUniqueKeys } from '../../../ui/components/react-keys.ts'
 import { Section } from '../../../ui/components/Section.tsx'
-import { isTaken, tellOfDoubt } from '../../../ui/state/intervene.ts'
-import { NumberInput } from '../../../ui/components/knobs/Knobs.tsx'
+import { tryScenarioEdit, warnOfOutdatedStops } from '../../../ui/state/intervene.ts'
+import { NumberInput } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
 import { KnobsPanel } from '../settings/KnobsPanel.tsx'
 
-const DemoPanel = lazily(() => import('../../presentation/DemoPanel.tsx'), 'DemoPanel')
+const DemoPanel = lazyComponent(() => import('../../presentation/DemoPanel.tsx'), 'DemoPanel')
 
 /** What makes the run what it is: its script, its settings, its safety rules, where it stops; and the lesson around it. */
 export function Script() {
@@ -35,7 +35,7 @@ export function Script() {
       </Collapsible>
       <Collapsible id="yourOwn" title={strings.yourOwn()}>
         <p className="mb-2 text-14 text-muted">{strings.whatChanging()}</p>
-        <Button look="outline" className="text-14" onClick={() => void changeScenario(work)}>
+        <Button variant="outline" className="text-14" onClick={() => void changeScenario(work)}>
           {strings.changeScenario()}
         </Button>
       </Collapsible>
@@ -57,9 +57,10 @@ function ScriptPanel() {
   usePlayerState()
   const run = player.run()
   const { plan } = run
-  const states = useView(() => player.world().script)
-  const keys = keysOf(plan.script.map((line) => JSON.stringify(line)))
-  const edit = (lines: readonly Intervention[]) => isTaken(() => player.editScript(lines)) && tellOfDoubt(player, run)
+  const states = usePlayerSelector(() => player.world().script)
+  const keys = toUniqueKeys(plan.script.map((line) => JSON.stringify(line)))
+  const edit = (lines: readonly Intervention[]) =>
+    tryScenarioEdit(() => player.editScript(lines)) && warnOfOutdatedStops(player, run)
   return (
     <Section title={strings.script()}>
       <div className="mb-2">

@@ -1,7 +1,7 @@
 import type { Config } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { strings } from './strings.ts'
-import { usePlayer, usePlayerState, useView } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { change } from './change.ts'
 import { isJsonEqual } from '../../../core/engine/user-edits.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
@@ -12,10 +12,10 @@ import {
   ruleUnderTest,
   type SettingUnderTest,
 } from '../../../runtime/fault-search/setting-under-test.ts'
-import { lazily } from '../../../ui/components/lazy-component.tsx'
-import { ConfigWarnings, Knobs } from '../../../ui/components/knobs/Knobs.tsx'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+import { ConfigWarnings, ProtocolKnobs } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
 
-const FindAWay = lazily(() => import('../../fault-search/FindViolation.tsx'), 'FindViolation')
+const FindAWay = lazyComponent(() => import('../../fault-search/FindViolation.tsx'), 'FindViolation')
 
 /** Shows the settings and safety rules of the current run. */
 export function KnobsPanel() {
@@ -23,8 +23,8 @@ export function KnobsPanel() {
   const { at } = usePlayerState()
   const { plan } = player.run()
   const { protocol } = plan
-  const config = useView(() => player.world().config)
-  const servers = useView(() => player.world().nodes.filter(({ client }) => !client).length)
+  const config = usePlayerSelector(() => player.world().config)
+  const servers = usePlayerSelector(() => player.world().nodes.filter(({ client }) => !client).length)
   const scenario = withFixedConfig(plan, config)
   // What was found is about one run: it goes with it.
   const run = JSON.stringify(scenario)
@@ -35,9 +35,14 @@ export function KnobsPanel() {
   return (
     <>
       <p className="mb-4 text-14 text-muted">{at === 0 ? strings.atBeginning() : strings.later()}</p>
-      <Knobs protocol={protocol} config={config} onSet={(setting) => change(player, setting)} below={below}>
+      <ProtocolKnobs
+        protocol={protocol}
+        config={config}
+        onSet={(setting) => change(player, setting)}
+        renderBelow={below}
+      >
         <ConfigWarnings plan={plan} config={config} servers={servers} />
-      </Knobs>
+      </ProtocolKnobs>
       {protocol.rules.every(({ id }) => config.rules[id] !== false) && <FindAWay key={run} scenario={scenario} />}
     </>
   )

@@ -1,6 +1,6 @@
 import { withSetting, type Setting } from '../../../core/engine/setting.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { intervene, isTaken, tellOfDoubt } from '../../../ui/state/intervene.ts'
+import { intervene, tryScenarioEdit, warnOfOutdatedStops } from '../../../ui/state/intervene.ts'
 
 /** At the very beginning a setting is part of the scenario, and the run is made anew; later it is an act like any other. */
 export function change(player: Player, setting: Setting): void {
@@ -8,5 +8,5 @@ export function change(player: Player, setting: Setting): void {
   const { scenario, authored: story } = before.plan
   if (player.getState().at > 0) return intervene(player, setting)
   const make = () => player.addRun(before.derive(withSetting(scenario, setting), story))
-  if (isTaken(make)) tellOfDoubt(player, before)
+  if (tryScenarioEdit(make)) warnOfOutdatedStops(player, before)
 }

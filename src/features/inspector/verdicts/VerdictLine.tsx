@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { formatViolationTime } from '../../../view-model/scene/display-names.ts'
-import { Icon, Octagon } from '../../../ui/components/Icon.tsx'
-import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
-import { showEvidence } from '../../../ui/state/reveal.ts'
+import { Icon, ViolationIcon } from '../../../ui/components/Icon.tsx'
+import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { showEvidence } from '../../../ui/state/inspector-actions.ts'
 import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import './verdicts.css'
 import { strings } from './strings.ts'
@@ -14,14 +14,18 @@ const NAMED = 2
 export function VerdictLine({ children }: { children: ReactNode }) {
   const player = usePlayer()
   const { plan } = player.run()
-  const { violated: broken, undecided, holding } = useView(() => getRunStatus(player.run(), player.getState().moment))
+  const {
+    violated: broken,
+    undecided,
+    holding,
+  } = usePlayerSelector(() => getRunStatus(player.run(), player.getState().moment))
   const [worst, ...others] = broken
   const unnamed = others.length - NAMED
   return (
     <section aria-label={strings.verdicts()} className={`verdict-bar ${worst ? 'verdict-bar-broken' : ''}`}>
       {worst && (
         <button type="button" className="verdict-worst" onClick={() => showEvidence(player, worst)}>
-          <Octagon size={26} />
+          <ViolationIcon size={26} />
           <span className="min-w-0">
             <span className="verdict-title">
               <span className="truncate">{worst.title}</span>

@@ -4,7 +4,7 @@ import { buildChallengeScenario } from '../../../runtime/challenge-grading/base-
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { translate } from '../../../lib/i18n.ts'
-import { workOf } from '../../../ui/state/custom-workspace.ts'
+import { createCustomWorkspace } from '../../../ui/state/custom-workspace.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { complain } from '../../share/open.ts'
 import { learn } from '../part-info.ts'
@@ -20,7 +20,7 @@ export const ChallengePicker = () => (
       {challenges.map((rung) => (
         <li key={rung.id}>
           <Button
-            look="outline"
+            variant="outline"
             aria-label={strings.add({ title: translate(rung.title) })}
             onClick={() => void add(rung).catch(complain)}
           >
@@ -34,6 +34,6 @@ export const ChallengePicker = () => (
 
 async function add(rung: Challenge): Promise<void> {
   const setting = buildChallengeScenario(rung, rung.starter)
-  const run = await linkTo(await workOf(setting, await loadProtocolFor(setting)))
+  const run = await linkTo(await createCustomWorkspace(setting, await loadProtocolFor(setting)))
   addPart(await learn({ run, minutes: rung.minutes }), translate(rung.title))
 }

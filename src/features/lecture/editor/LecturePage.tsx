@@ -24,12 +24,12 @@ import { translate } from '../../../lib/i18n.ts'
 import { showCode } from '../../share/qr-state.ts'
 import { LinkReachability } from '../../share/LinkReachability.tsx'
 import { addressOf } from '../../share/site.ts'
-import { saveFile, fileNameOf } from '../../../ui/browser/download.ts'
-import { toClipboard } from '../../../ui/browser/clipboard.ts'
+import { downloadText, toSafeFileName } from '../../../ui/browser/download.ts'
+import { copyToClipboard } from '../../../ui/browser/clipboard.ts'
 import { addressAt } from '../address.ts'
 import { linkForAudience } from '../../share/useLink.ts'
 import type { Lecture } from '../../../runtime/lecture/lecture.ts'
-import type { Opener } from '../../../ui/state/workspace.ts'
+import type { WorkspaceOpener } from '../../../ui/state/workspace.ts'
 import { openIn } from '../open-part.ts'
 
 interface LecturePageProps {
@@ -74,7 +74,7 @@ export function LecturePage({ onStart }: LecturePageProps) {
       actions={
         <>
           <Button
-            look="outline"
+            variant="outline"
             className="ms-auto"
             disabled={isEmpty}
             aria-expanded={isSharing}
@@ -82,7 +82,7 @@ export function LecturePage({ onStart }: LecturePageProps) {
           >
             {strings.share()}
           </Button>
-          <Button look="filled" disabled={isEmpty} onClick={() => void start()}>
+          <Button variant="filled" disabled={isEmpty} onClick={() => void start()}>
             <Icon name="play" size={18} /> {strings.start()}
           </Button>
           <Button aria-label={strings.close()} aria-keyshortcuts="Escape" onClick={() => void close()}>
@@ -145,7 +145,7 @@ function Head() {
       {!isKept && isSent(lectureNow(), []) && (
         <p className="mt-1 flex flex-wrap items-center gap-x-3 text-14">
           {saysShare.fromLink()}
-          <Button look="outline" onClick={keepThis}>
+          <Button variant="outline" onClick={keepThis}>
             {strings.keepThis()}
           </Button>
         </p>
@@ -194,7 +194,7 @@ function Share() {
             <p className="font-semibold">{title}</p>
             <p className="text-14 text-muted">{hint}</p>
           </div>
-          <Button look="outline" className="text-14" onClick={go}>
+          <Button variant="outline" className="text-14" onClick={go}>
             {act}
           </Button>
         </div>
@@ -206,7 +206,7 @@ function Share() {
 async function copy(link: () => string): Promise<void> {
   const { showToast } = useUi.getState()
   try {
-    const isCopied = await toClipboard(addressOf(link()))
+    const isCopied = await copyToClipboard(addressOf(link()))
     showToast({ text: isCopied ? strings.copied() : strings.notCopied() })
   } catch (error) {
     if (!(error instanceof LinkError)) throw error
@@ -216,14 +216,14 @@ async function copy(link: () => string): Promise<void> {
 
 function save(): void {
   const lecture = lectureNow()
-  saveFile(fileNameOf(lecture.title || strings.page()), JSON.stringify(lecture, null, 2), 'application/json')
+  downloadText(toSafeFileName(lecture.title || strings.page()), JSON.stringify(lecture, null, 2), 'application/json')
 }
 
 /** Gives a lecture from one of its parts on: this page becomes the audience's, and nothing has been answered yet. */
-const startLecture = (lecture: Lecture, place: number, opener: Opener, onStart: () => void): Promise<void> =>
-  opener.work(async () => {
+const startLecture = (lecture: Lecture, place: number, opener: WorkspaceOpener, onStart: () => void): Promise<void> =>
+  opener.workspace(async () => {
     const work = await openIn(lecture, place)
     onStart()
-    useUi.setState({ drawer: null, theme: 'projector', hasDetails: false, toast: null })
+    useUi.setState({ drawer: null, theme: 'projector', isInspectorOpen: false, toast: null })
     return work
   })

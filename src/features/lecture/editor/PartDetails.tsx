@@ -9,12 +9,12 @@ import { Exercise } from '../exercise/Exercise.tsx'
 import { type PlacedPart, changePart } from './store.ts'
 import { useUnfolded, fold, playing } from './expand-part.ts'
 import { strings } from './strings.ts'
-import { beginningOf } from '../../../ui/state/run-title.ts'
+import { createRewoundWorkspace } from '../../../ui/state/workspace-helpers.ts'
 import { prepare } from '../../stop-editor/store.ts'
 import { markKept } from '../../saved-work/unsaved.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import type { Opener, Workspace } from '../../../ui/state/workspace.ts'
+import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
 import { learn } from '../part-info.ts'
 import { openPart } from '../open-part.ts'
 
@@ -52,10 +52,10 @@ export function PartDetails({ place, title, onFold }: UnfoldedProps) {
         onChange={write}
       />
       <div className="mt-3 flex flex-wrap items-center justify-between gap-2">
-        <Button look="link" className="text-14" onClick={() => void changeOnStage(place, title, opener)}>
+        <Button variant="link" className="text-14" onClick={() => void changeOnStage(place, title, opener)}>
           {strings.onStage()}
         </Button>
-        <Button look="outline" onClick={onFold}>
+        <Button variant="outline" onClick={onFold}>
           {strings.done()}
         </Button>
       </div>
@@ -86,36 +86,36 @@ function Stretch({ place: { key, part } }: { place: PlacedPart }) {
       <Select
         label={strings.from()}
         options={optionsOf(1, to)}
-        chosen={String(from)}
-        onChoose={(chosen) => choose(Number(chosen), to)}
+        value={String(from)}
+        onChange={(chosen) => choose(Number(chosen), to)}
       />
       <Select
         label={strings.to()}
         options={optionsOf(from, last)}
-        chosen={String(to)}
-        onChoose={(chosen) => choose(from, Number(chosen))}
+        value={String(to)}
+        onChange={(chosen) => choose(from, Number(chosen))}
       />
     </div>
   )
 }
 
 /** Opens a part on the page, where everything can be done with it; one button brings it back. */
-async function changeOnStage({ key, part }: PlacedPart, title: string, opener: Opener): Promise<void> {
+async function changeOnStage({ key, part }: PlacedPart, title: string, opener: WorkspaceOpener): Promise<void> {
   await fold()
   const toLecture = () => useUi.getState().openDrawer('lecture')
   const takeBack = async (work: Workspace) => {
-    const plays = await learn({ run: await linkTo(beginningOf(work)) })
+    const plays = await learn({ run: await linkTo(createRewoundWorkspace(work)) })
     changePart(key, (before) => playing(before, plays))
     // It is kept with the lecture.
     markKept(work)
     toLecture()
   }
   useUi.getState().openDrawer(null)
-  await opener.work(async () => {
+  await opener.workspace(async () => {
     const work = await openPart({ ...part, from: 1 })
     const actions = [
-      { label: strings.takeBack(), go: () => void takeBack(work) },
-      { label: strings.leaveIt(), go: toLecture },
+      { label: strings.takeBack(), onClick: () => void takeBack(work) },
+      { label: strings.leaveIt(), onClick: toLecture },
     ]
     return { ...work, notice: { text: strings.isOnStage({ title }), actions } }
   })

@@ -11,7 +11,7 @@ import { dragType, type Carried } from './Parts.tsx'
 import { addPart, useMaking } from './store.ts'
 import { strings } from './strings.ts'
 import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
-import { beginningOf, titleOf } from '../../../ui/state/run-title.ts'
+import { createRewoundWorkspace, getWorkspaceTitle } from '../../../ui/state/workspace-helpers.ts'
 import { openNamed } from '../../saved-work/unpack.ts'
 import { useSaved } from '../../saved-work/state.ts'
 import { refresh } from '../../saved-work/store.ts'
@@ -107,7 +107,7 @@ function Yours() {
       void complain(error)
     }
   }
-  const open = translate(titleOf(work))
+  const open = translate(getWorkspaceTitle(work))
   const own = [
     ...(isOwn(work) ? [{ key: '', title: open, kind: strings.openNow(), load: async () => work }] : []),
     ...named.map((each) => ({
@@ -144,4 +144,5 @@ function Yours() {
 }
 
 /** A lecture begins it at its beginning. */
-const runOf = async (work: Workspace): Promise<LecturePart> => learn({ run: await linkTo(beginningOf(work)) })
+const runOf = async (work: Workspace): Promise<LecturePart> =>
+  learn({ run: await linkTo(createRewoundWorkspace(work)) })

@@ -3,7 +3,7 @@ import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { dayText } from '../../../ui/locale/calendar-day.ts'
+import { formatEpochDay } from '../../../ui/locale/calendar-day.ts'
 import { minutesOf, useAbout, useTitle } from '../part-info.ts'
 import { openHandIns } from '../exercise/submissions-store.ts'
 import { strings as exercise } from '../exercise/strings.ts'
@@ -66,7 +66,7 @@ export function PartRow({ place, number, isLast }: PartRowProps) {
             {acts.map(({ label, icon, isTurned, go }) => (
               <Button
                 key={label}
-                look="bare"
+                variant="bare"
                 className={isTurned ? 'rotate-180' : ''}
                 aria-label={label}
                 disabled={!go}
@@ -83,7 +83,7 @@ export function PartRow({ place, number, isLast }: PartRowProps) {
           />
           {about && (
             <Button
-              look="bare"
+              variant="bare"
               className="gap-1! text-14 text-muted hover:text-ink max-tablet:order-2 max-tablet:-ms-2"
               aria-label={strings.changePartOf({ title })}
               aria-expanded={isOpen}
@@ -121,7 +121,7 @@ export function PartRow({ place, number, isLast }: PartRowProps) {
         <div className="flex items-center gap-3 ps-8 pe-1">
           <p className="min-w-0 flex-1 text-15">{exercise.folded({ goal: translate(part.goal.say) })}</p>
           <Button
-            look="link"
+            variant="link"
             className="text-14"
             aria-label={exercise.handInsOf({ title })}
             onClick={() => void openHandIns(place).catch(complain)}
@@ -140,7 +140,7 @@ export function PartRow({ place, number, isLast }: PartRowProps) {
 function SavedVotes({ place: { key, part } }: { place: PlacedPart }) {
   if (!part.votes?.length) return null
   const { votes, ...without } = part
-  const days = [...new Set(votes.map(({ day }) => day))].toSorted((a, b) => a - b).map(dayText)
+  const days = [...new Set(votes.map(({ day }) => day))].toSorted((a, b) => a - b).map(formatEpochDay)
   const forget = () => {
     changePart(key, () => without)
     const undo = () => changePart(key, (now) => ({ ...now, votes }))
@@ -149,7 +149,7 @@ function SavedVotes({ place: { key, part } }: { place: PlacedPart }) {
   return (
     <div className="flex items-center gap-3 ps-8 pe-1">
       <p className="min-w-0 flex-1 text-14 text-muted">{strings.votesSaved({ days: days.join('; ') })}</p>
-      <Button look="link" className="text-14" onClick={forget}>
+      <Button variant="link" className="text-14" onClick={forget}>
         {strings.forgetVotes()}
       </Button>
     </div>

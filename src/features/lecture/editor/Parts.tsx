@@ -62,7 +62,7 @@ export function Parts() {
         ))}
       </GridList>
       {isKept && (
-        <Button look="link" className="mt-4 text-14" onClick={removeLecture}>
+        <Button variant="link" className="mt-4 text-14" onClick={removeLecture}>
           {strings.deleteLecture()}
         </Button>
       )}

@@ -55,10 +55,10 @@ export function Exercise({ place }: { place: PlacedPart }) {
             />
           )}
           <div className="mt-2 flex flex-wrap items-center justify-between gap-2">
-            <Button look="link" className="text-14" onClick={() => set()}>
+            <Button variant="link" className="text-14" onClick={() => set()}>
               {strings.remove()}
             </Button>
-            <Button look="outline" className="text-14" onClick={() => void openHandIns(place).catch(complain)}>
+            <Button variant="outline" className="text-14" onClick={() => void openHandIns(place).catch(complain)}>
               {strings.handIns()}
             </Button>
           </div>
@@ -69,12 +69,12 @@ export function Exercise({ place }: { place: PlacedPart }) {
           {own && (
             <div className="mt-2 flex items-center gap-3">
               <p className="min-w-0 flex-1">{translate(own.say)}</p>
-              <Button look="outline" className="text-14" onClick={() => set(own)}>
+              <Button variant="outline" className="text-14" onClick={() => set(own)}>
                 {strings.setThis()}
               </Button>
             </div>
           )}
-          <Button look="link" className="text-14" onClick={begin}>
+          <Button variant="link" className="text-14" onClick={begin}>
             {strings.ownGoal()}
           </Button>
         </>

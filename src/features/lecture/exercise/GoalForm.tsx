@@ -103,8 +103,8 @@ export function GoalForm({ goal, judges, onChange }: GoalFormProps) {
           })),
           { id: '', title: strings.anyNumber() },
         ]}
-        chosen={String(faultsMax ?? '')}
-        onChoose={(count) => {
+        value={String(faultsMax ?? '')}
+        onChange={(count) => {
           const { faultsMax: _, ...rest } = reached
           onChange({ say, reached: count === '' ? rest : { ...rest, faultsMax: Number(count) } })
         }}

@@ -8,14 +8,14 @@ import {
 import { Button } from '../../../ui/components/Button.tsx'
 import { Select } from '../../../ui/components/Select.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { saveFile, fileNameOf } from '../../../ui/browser/download.ts'
-import { toClipboard } from '../../../ui/browser/clipboard.ts'
-import { useUi, type Drawer } from '../../../ui/state/ui-store.ts'
+import { downloadText, toSafeFileName } from '../../../ui/browser/download.ts'
+import { copyToClipboard } from '../../../ui/browser/clipboard.ts'
+import { useUi, type DrawerId } from '../../../ui/state/ui-store.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { marksOf, sortedByName, accountOf } from './grades.ts'
-import { csvOf, htmlOf, textOf } from '../../../ui/browser/table-export.ts'
+import { tableToCsv, tableToHtml, tableToTsv } from '../../../ui/browser/table-export.ts'
 import { strings } from './strings.ts'
-import { openShared } from '../../../ui/state/workspace.ts'
+import { openSharedLink } from '../../../ui/state/workspace.ts'
 import { useOpener } from '../../../ui/state/usePlayer.ts'
 import { isReached } from './grade.ts'
 
@@ -24,7 +24,7 @@ interface HandInListProps {
   /** The run of the exercise. */
   readonly given: Plan
   /** Where the list is shown: whoever has played a run comes back there. */
-  readonly drawer: Drawer
+  readonly drawer: DrawerId
   readonly onClear?: () => void
 }
 
@@ -43,12 +43,12 @@ export function SubmissionTable({ rows, given, drawer, onClear }: HandInListProp
   }
   const copy = async () => {
     const table = marksOf(entries, given)
-    const isCopied = await toClipboard(textOf(table), htmlOf(table))
+    const isCopied = await copyToClipboard(tableToTsv(table), tableToHtml(table))
     useUi.getState().showToast({ text: isCopied ? strings.tableCopied() : strings.tableNotCopied() })
   }
   const save = () => {
-    const name = fileNameOf(strings.tableName({ title: translate(given.scenario.title) }), 'csv')
-    saveFile(name, csvOf(marksOf(entries, given)), 'text/csv')
+    const name = toSafeFileName(strings.tableName({ title: translate(given.scenario.title) }), 'csv')
+    downloadText(name, tableToCsv(marksOf(entries, given)), 'text/csv')
   }
   return (
     <>
@@ -69,7 +69,7 @@ export function SubmissionTable({ rows, given, drawer, onClear }: HandInListProp
           )}
         </div>
         {onClear && (
-          <Button look="link" className="text-14" onClick={onClear}>
+          <Button variant="link" className="text-14" onClick={onClear}>
             {strings.clear()}
           </Button>
         )}
@@ -81,14 +81,14 @@ export function SubmissionTable({ rows, given, drawer, onClear }: HandInListProp
             { id: '', title: strings.asTheyCame() },
             { id: 'name', title: strings.byName() },
           ]}
-          chosen={isByName ? 'name' : ''}
-          onChoose={(order) => setByName(order === 'name')}
+          value={isByName ? 'name' : ''}
+          onChange={(order) => setByName(order === 'name')}
           className="me-auto max-tablet:w-full"
         />
-        <Button look="outline" className="text-14" onClick={() => void copy()}>
+        <Button variant="outline" className="text-14" onClick={() => void copy()}>
           <Icon name="copy" size={16} /> {strings.copyTable()}
         </Button>
-        <Button look="outline" className="text-14" onClick={save}>
+        <Button variant="outline" className="text-14" onClick={save}>
           {strings.saveTable()}
         </Button>
       </div>
@@ -121,14 +121,14 @@ const HandInRow = memo(function HandInRow(props: HandInRowProps) {
   // By its beginning a link that is broken can be found where it came from.
   const name = account.name || (judgement?.kind === 'broken' ? `${link.slice(0, SHOWN)}…` : strings.noName())
   const play = () =>
-    opener.work(async () => {
-      const work = await openShared(link)
+    opener.workspace(async () => {
+      const work = await openSharedLink(link)
       const toList = () => useUi.getState().openDrawer(drawer)
       work.player.seekToStart()
       work.player.play()
       useUi.getState().openDrawer(null)
       const text = why === '' ? name : strings.says({ name, why })
-      return { ...work, notice: { text, actions: [{ label: strings.backToHandIns(), go: toList }] } }
+      return { ...work, notice: { text, actions: [{ label: strings.backToHandIns(), onClick: toList }] } }
     })
   return (
     <li className="flex items-start gap-3 border-b border-line py-3">
@@ -153,7 +153,7 @@ const HandInRow = memo(function HandInRow(props: HandInRowProps) {
         {why !== '' && <p className="mt-1 wrap-anywhere">{why}</p>}
       </div>
       {judgement && judgement.kind !== 'broken' && (
-        <Button look="outline" className="text-14" aria-label={strings.playOf({ name })} onClick={() => void play()}>
+        <Button variant="outline" className="text-14" aria-label={strings.playOf({ name })} onClick={() => void play()}>
           <Icon name="play" size={16} /> {strings.play()}
         </Button>
       )}

@@ -35,7 +35,7 @@ export function Submissions({ of: key }: { of: string }) {
     <section ref={section} aria-label={strings.handIns()} className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
       <div className="flex flex-wrap items-center justify-between gap-x-4">
         <h2 className="text-20 font-bold">{strings.handIns()}</h2>
-        <Button look="link" className="text-14" onClick={closeHandIns}>
+        <Button variant="link" className="text-14" onClick={closeHandIns}>
           {strings.back()}
         </Button>
       </div>
@@ -90,9 +90,9 @@ function Take({ of: key }: { of: string }) {
         take(...['text/plain', 'text/html'].map((type) => event.clipboardData.getData(type)))
       }}
     >
-      <TextArea label={strings.paste()} hint={strings.pasteHint()} problem={problem} value={text} onChange={setText} />
+      <TextArea label={strings.paste()} hint={strings.pasteHint()} error={problem} value={text} onChange={setText} />
       {text !== '' && (
-        <Button type="submit" look="outline" className="mt-2">
+        <Button type="submit" variant="outline" className="mt-2">
           <Icon name="play" size={16} /> {strings.judge()}
         </Button>
       )}

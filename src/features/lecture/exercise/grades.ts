@@ -1,6 +1,6 @@
 import { type Plan, createPlan } from '../../../core/engine/plan.ts'
 import type { SubmissionDuplicates, SubmissionRow } from '../../../runtime/exercise-grading/submissions.ts'
-import { byName } from '../../../ui/browser/natural-sort.ts'
+import { compareNatural } from '../../../ui/browser/natural-sort.ts'
 import { addressOf } from '../../share/site.ts'
 import type { Table } from '../../../ui/browser/table-export.ts'
 import { strings } from './strings.ts'
@@ -21,7 +21,7 @@ export interface Entry {
 export function sortedByName(entries: readonly Entry[]): readonly Entry[] {
   const named = entries.map((entry) => ({ entry, name: nameOf(entry.row) }))
   return named
-    .toSorted((a, b) => Number(a.name === '') - Number(b.name === '') || byName(a.name, b.name))
+    .toSorted((a, b) => Number(a.name === '') - Number(b.name === '') || compareNatural(a.name, b.name))
     .map(({ entry }) => entry)
 }
 

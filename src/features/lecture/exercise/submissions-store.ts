@@ -13,7 +13,7 @@ import { findShareLinks } from '../../../runtime/share-link/find-links.ts'
 import type { PlacedPart } from '../editor/store.ts'
 import { openStory } from '../open-part.ts'
 import { judged } from './grade.ts'
-import { others } from '../../../ui/state/time-slicing.ts'
+import { yieldToBrowser } from '../../../ui/state/time-slicing.ts'
 
 /** What was handed in to one part, as long as the page is there. */
 interface HandIns {
@@ -100,7 +100,7 @@ async function judgeAll(key: string): Promise<void> {
     const next = rows.find(({ grade: judgement }) => !judgement)
     if (!exercise || !next) break
     // A link that is rejected without a worker would otherwise never yield to the page.
-    await others()
+    await yieldToBrowser()
     const judgement = await judged(next.link, exercise)
     // The goal may have been changed meanwhile.
     if (useHandIns.getState().all[key]?.exercise === exercise)

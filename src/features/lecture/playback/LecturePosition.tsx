@@ -8,7 +8,7 @@ import { useOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { FromLink } from '../FromLink.tsx'
 import { minutesOf, useTitle } from '../part-info.ts'
-import { isPart, leave, useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { isLecturePart, leaveLecture, useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { backToLecture, goToPart, putInto, type Put } from './navigate.ts'
 import { strings } from './strings.ts'
 import '../../../ui/components/stage-menu.css'
@@ -34,12 +34,12 @@ export const PlaceHere = ({ className = '' }: { className?: string }) => (
 export function PlaceInLecture({ work, put, hasMinutes = false }: PlaceProps) {
   const { lecture, part: place } = useLecturePosition()
   const isPresenting = useUi(({ theme }) => theme === 'projector')
-  const { isOpen, setOpen, box, choose } = useStageMenu()
+  const { isOpen, setOpen, wrapperRef: box, choose } = useStageMenu()
   if (!lecture) return null
   const { parts, title } = lecture
   const exercise = parts.findIndex(({ goal }) => goal) + 1
   const values = { number: place + 1, count: parts.length }
-  const isAside = !isPart(work)
+  const isAside = !isLecturePart(work)
   const here =
     exercise > 0 && parts.length > 1 && !isPresenting
       ? strings.placeAndExercise({ ...values, exercise })
@@ -47,7 +47,7 @@ export function PlaceInLecture({ work, put, hasMinutes = false }: PlaceProps) {
   return (
     <div ref={box} className="flex min-w-0 items-center gap-2">
       {isAside && (
-        <Button look="outline" className="shrink-0 text-14" onClick={() => void backToLecture(put)}>
+        <Button variant="outline" className="shrink-0 text-14" onClick={() => void backToLecture(put)}>
           {strings.back()}
         </Button>
       )}
@@ -77,7 +77,7 @@ export function PlaceInLecture({ work, put, hasMinutes = false }: PlaceProps) {
                 {strings.change()}
               </MenuItem>
             )}
-            <MenuItem className="hall-item" onAction={choose(() => leave(work))}>
+            <MenuItem className="hall-item" onAction={choose(() => leaveLecture(work))}>
               {strings.leave()}
             </MenuItem>
           </Menu>

@@ -2,14 +2,19 @@ import { getSlidePosition, getSlides, getSlideProgress, type Slide } from '../..
 import { getLocatedStops } from '../../../runtime/player/stops.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { isMendedBy } from '../../../ui/state/variant.ts'
+import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
 import { scenesIn } from '../open-part.ts'
-import { enter, isPart, leave, useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import {
+  enterLecturePosition,
+  isLecturePart,
+  leaveLecture,
+  useLecturePosition,
+} from '../../../ui/state/lecture-position.ts'
 import { storyPlace } from '../story.ts'
 
 /** The lecture goes on with the work that the page shows, until the returned function is called. */
 export function follow(work: Workspace): () => void {
-  enter(work)
+  enterLecturePosition(work)
   const note = () => noteScene(work)
   note()
   const stops = [
@@ -17,7 +22,7 @@ export function follow(work: Workspace): () => void {
     useUi.subscribe(({ theme }, before) => {
       if (theme === before.theme) return
       // A single scenario is given for as long as it is presented.
-      if (before.theme === 'projector' && !useLecturePosition.getState().lecture) leave(work)
+      if (before.theme === 'projector' && !useLecturePosition.getState().lecture) leaveLecture(work)
       else note()
     }),
   ]
@@ -26,15 +31,15 @@ export function follow(work: Workspace): () => void {
 
 /** Where the lecture stands is told by what its run comes to, and by nothing else that is looked at. */
 export function noteScene(work: Workspace): void {
-  const { lecture, scene, answers } = useLecturePosition.getState()
-  const isGiven = lecture ? isPart(work) : scene !== null || useUi.getState().theme === 'projector'
+  const { lecture, slide: scene, answers } = useLecturePosition.getState()
+  const isGiven = lecture ? isLecturePart(work) : scene !== null || useUi.getState().theme === 'projector'
   if (!isGiven) return
   const shown = sceneShown(work)
   const now = shown === undefined ? null : getSlideProgress(scenesNow(work), scene, shown)
   if (now === null) return
   const given = [...work.player.session().answers]
   if (now === scene && JSON.stringify(given) === JSON.stringify(answers)) return
-  useLecturePosition.setState({ scene: now, answers: given })
+  useLecturePosition.setState({ slide: now, answers: given })
 }
 
 /** Of a single scenario what was shown is enough: it need not be played to its end for that. */
@@ -51,7 +56,7 @@ export function sceneShown(work: Workspace): number | undefined {
   const story = storyPlace(work)
   if (!(beside ? isWithFix(work, story) : shown === story)) return undefined
   const scenes = scenesNow(work)
-  const stood = scenes[useLecturePosition.getState().scene ?? -1]
+  const stood = scenes[useLecturePosition.getState().slide ?? -1]
   if (beside && stood?.kind !== 'end' && !stood?.isFixed) return undefined
   const halts = getLocatedStops(work.player.run().timeline)
   const halt = halts.findIndex(({ index }) => index === stop?.index)
@@ -70,5 +75,5 @@ function isWithFix(work: Workspace, story: number): boolean {
   const { runs, shown, beside } = work.player.getState()
   const other = shown === story ? beside?.index : beside?.index === story ? shown : undefined
   const [told, fixed] = [runs[story]?.run, runs[other ?? -1]?.run]
-  return told !== undefined && fixed !== undefined && isMendedBy(told, fixed, work)
+  return told !== undefined && fixed !== undefined && isFixedVersion(told, fixed, work)
 }

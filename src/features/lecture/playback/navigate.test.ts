@@ -4,7 +4,7 @@ import type { Lecture } from '../../../runtime/lecture/lecture.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { openPreset, type Workspace } from '../../../ui/state/workspace.ts'
-import { beginningOf } from '../../../ui/state/run-title.ts'
+import { createRewoundWorkspace } from '../../../ui/state/workspace-helpers.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { toggleCompare } from '../../runs/compare/pair.ts'
 import { addFix } from '../../lesson/fix.tsx'
@@ -149,7 +149,7 @@ test.each(['as told', 'with an act of one’s own on the page'])(
       const { runs } = page.player.getState()
       const loaded =
         isChanged && work ? { ...work, player: createPlayer({ run, runs, at: 0 }) } : await openIn(lecture, 0)
-      useLecturePosition.setState({ lecture: null, part: 0, scene: null, answers: [] })
+      useLecturePosition.setState({ lecture: null, part: 0, slide: null, answers: [] })
       await standAgain(loaded, kept)
       page.put(loaded)
       if (isChanged) await page.press()
@@ -168,7 +168,7 @@ test('a demo of one’s own is given to its end and goes on after a detour, thou
   player.continueFromStop()
   player.seek(6_000_000)
   player.intervene({ do: 'crash', node: 'n3' })
-  const run = await linkTo(beginningOf(work))
+  const run = await linkTo(createRewoundWorkspace(work))
   const page = new Page()
   await goToPart({ lecture: 1, title: '', parts: [{ run }, { scenario: 'F1' }] }, 0, page.put)
   await page.press()

@@ -1,11 +1,11 @@
 import type { Lecture } from '../../../runtime/lecture/lecture.ts'
 import { getSlideAction, type Slide } from '../../../runtime/lecture/slides.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import type { Opener, Workspace } from '../../../ui/state/workspace.ts'
+import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
 import { markKept } from '../../saved-work/unsaved.ts'
 import { choose } from '../../lesson/store.ts'
 import { openIn, scenesIn, showScene } from '../open-part.ts'
-import { isPart, useLecturePosition, type LecturePosition } from '../../../ui/state/lecture-position.ts'
+import { isLecturePart, useLecturePosition, type LecturePosition } from '../../../ui/state/lecture-position.ts'
 import { sceneShown } from './follow.ts'
 import { strings } from './strings.ts'
 
@@ -14,10 +14,10 @@ export type Put = (work: Workspace) => unknown
 
 /** In the audience's window. Within a lecture nobody is asked about what stood there: that would be before the audience. It is kept. */
 export const putInto =
-  (present: Workspace, opener: Opener): Put =>
+  (present: Workspace, opener: WorkspaceOpener): Put =>
   (other) => {
-    if (isPart(present) && useUi.getState().theme === 'projector') markKept(present)
-    return opener.work(() => Promise.resolve(other))
+    if (isLecturePart(present) && useUi.getState().theme === 'projector') markKept(present)
+    return opener.workspace(() => Promise.resolve(other))
   }
 
 /** While a part opens, nobody knows yet what would come after it. */
@@ -28,9 +28,9 @@ let isOpening = false
  * meanwhile, the first press leads back to where the lecture stands.
  */
 export async function turn(work: Workspace, put: Put, by: 1 | -1): Promise<void> {
-  const { lecture, part: place, scene } = useLecturePosition.getState()
+  const { lecture, part: place, slide: scene } = useLecturePosition.getState()
   const { player } = work
-  if (lecture && !isPart(work)) {
+  if (lecture && !isLecturePart(work)) {
     // It has stops of its own: the lecture goes on beyond them.
     const { status, at } = player.getState()
     const isThrough = by === 1 ? status === 'ended' : at === 0
@@ -59,14 +59,14 @@ export async function turn(work: Workspace, put: Put, by: 1 | -1): Promise<void>
   else if (next.to === 'play') player.continueFromStop()
   else if (next.to === 'scene') {
     showScene(work, scenes[next.slide])
-    useLecturePosition.setState({ scene: next.slide })
+    useLecturePosition.setState({ slide: next.slide })
   } else if (next.to === 'next') await goToPart(lecture, place + 1, put)
   else await goToPart(lecture, place - 1, put, (all) => all.length - 1)
 }
 
 /** To the scene at which the lecture stands, in the work that it is a part of. */
 export function comeBack(work: Workspace): void {
-  const { lecture, part, scene, answers } = useLecturePosition.getState()
+  const { lecture, part, slide: scene, answers } = useLecturePosition.getState()
   // A go of one's own is over with it.
   choose(work, { isTrying: false })
   showScene(work, scenesIn(work, lecture?.parts[part] ?? {})[scene ?? 0], answers)
@@ -74,7 +74,7 @@ export function comeBack(work: Workspace): void {
 
 /** To the part and the scene at which it stands, from other work. */
 export async function backToLecture(put: Put): Promise<void> {
-  const { lecture, part, scene, answers } = useLecturePosition.getState()
+  const { lecture, part, slide: scene, answers } = useLecturePosition.getState()
   if (lecture) await goToPart(lecture, part, put, () => scene ?? 0, answers)
 }
 

@@ -2,12 +2,18 @@ import { ScenarioError } from '../../../core/engine/errors.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { parseLecture, type LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { openStory } from '../open-part.ts'
-import { isPart, placeOf, putInto, useLecturePosition, enter } from '../../../ui/state/lecture-position.ts'
+import {
+  isLecturePart,
+  getLecturePosition,
+  setLecturePosition,
+  useLecturePosition,
+  enterLecturePosition,
+} from '../../../ui/state/lecture-position.ts'
 import { tellsOf, storyOf, storyPlace } from '../story.ts'
 import { noteScene } from './follow.ts'
 import * as v from 'valibot'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { isMendedBy } from '../../../ui/state/variant.ts'
+import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
 import { positionSchema, type StoredPosition } from './position-schema.ts'
 import { comeBack } from './navigate.ts'
 import { setExercise } from '../../lesson/task.ts'
@@ -33,9 +39,9 @@ export interface Course {
 export const course: Course = {
   of: (work) => {
     noteScene(work)
-    const { lecture, part, scene, answers } = useLecturePosition.getState()
+    const { lecture, part, slide: scene, answers } = useLecturePosition.getState()
     if (!lecture && scene === null) return undefined
-    const isAside = lecture !== null && !isPart(work)
+    const isAside = lecture !== null && !isLecturePart(work)
     return {
       part,
       ...(scene !== null && { scene }),
@@ -47,10 +53,10 @@ export const course: Course = {
   take: async (work, { lecture: told, part, scene = null, answers = [], isAside }) => {
     try {
       const lecture = told === undefined ? useLecturePosition.getState().lecture : told && parseLecture(told)
-      const now = { lecture, part, scene, answers }
+      const now = { lecture, part, slide: scene, answers }
       useLecturePosition.setState(now)
-      const isNew = placeOf(work) === undefined
-      if (!isAside) putInto(now, work)
+      const isNew = getLecturePosition(work) === undefined
+      if (!isAside) setLecturePosition(now, work)
       if (!isAside && isNew) await learnPart(work, lecture?.parts[part])
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error
@@ -76,8 +82,8 @@ export async function standAgain(work: Workspace, kept: unknown): Promise<void> 
   const { success, output } = v.safeParse(positionSchema, kept)
   if (!success) return
   await course.take(work, output)
-  enter(work)
+  enterLecturePosition(work)
   if (output.isAside || output.scene === undefined) return
   const isStory = work.player.getState().shown === storyPlace(work)
-  if (isStory || isMendedBy(storyOf(work), work.player.run(), work)) comeBack(work)
+  if (isStory || isFixedVersion(storyOf(work), work.player.run(), work)) comeBack(work)
 }

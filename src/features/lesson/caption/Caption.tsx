@@ -5,7 +5,7 @@ import { GoalLine, useGoal, Hint } from '../GoalLine.tsx'
 import { useHasHint } from '../store.ts'
 import { strings } from '../strings.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { usePlayerState, useView } from '../../../ui/state/usePlayer.ts'
+import { usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { getCaption } from '../../../view-model/narration/caption.ts'
 import { CaptionBox, useInView } from './CaptionBox.tsx'
 import { useSteady } from './useSteady.ts'
@@ -13,7 +13,7 @@ import { SeeTheFix } from '../fix.tsx'
 
 /** What is the case at the playhead; in a run that somebody has acted upon, what that has changed. */
 export function Caption() {
-  const act = useView((player) => {
+  const act = usePlayerSelector((player) => {
     const at = player.getState().at
     const last = getUserEditsUpTo(player.run().plan, at).at(-1)
     return last && JSON.stringify(last)
@@ -25,7 +25,7 @@ export function Caption() {
 }
 
 function Happening() {
-  const now = useView((player) => getCaption(player.run(), player.getState().moment))
+  const now = usePlayerSelector((player) => getCaption(player.run(), player.getState().moment))
   const { tone, heading: over, text, detail, isNew } = useSteady(now)
   useInView(undefined)
   const goal = useGoal()

@@ -1,15 +1,15 @@
 import { useEffect } from 'react'
 import { translate } from '../../../lib/i18n.ts'
-import { lazily } from '../../../ui/components/lazy-component.tsx'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { useAside } from '../aside.ts'
 import { CaptionBox } from './CaptionBox.tsx'
 
-const Said = lazily(() => import('./Caption.tsx'), 'Caption')
-const Lesson = lazily(() => import('../Lesson.tsx'), 'Lesson')
-const InHand = lazily(() => import('./ToolPrompt.tsx'), 'ToolPrompt')
+const Said = lazyComponent(() => import('./Caption.tsx'), 'Caption')
+const Lesson = lazyComponent(() => import('../Lesson.tsx'), 'Lesson')
+const InHand = lazyComponent(() => import('./ToolPrompt.tsx'), 'ToolPrompt')
 
 /** The largest text under the stage. A question takes its place while one is asked, and at the end what comes next stands with it. */
 export function CaptionBand() {

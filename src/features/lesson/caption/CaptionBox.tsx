@@ -1,12 +1,12 @@
 import { useRef, type ReactNode, useLayoutEffect, type RefObject, useEffect } from 'react'
-import { Icon, Octagon, type IconName } from '../../../ui/components/Icon.tsx'
-import { lazily } from '../../../ui/components/lazy-component.tsx'
-import { unbroken } from '../../../ui/browser/non-breaking.ts'
+import { Icon, ViolationIcon, type IconName } from '../../../ui/components/Icon.tsx'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+import { withNonBreakingOperators } from '../../../ui/browser/non-breaking-spaces.ts'
 import type { Caption } from '../../../view-model/narration/caption.ts'
 import { strings } from '../../../ui/strings.ts'
 import './caption.css'
 
-const Explained = lazily(() => import('../glossary/GlossaryText.tsx'), 'GlossaryText')
+const Explained = lazyComponent(() => import('../glossary/GlossaryText.tsx'), 'GlossaryText')
 
 interface SaidBandProps {
   readonly label?: string
@@ -45,7 +45,7 @@ export function CaptionBox({
       data-new={isNew}
     >
       {tone === 'broken' ? (
-        <Octagon size={48} />
+        <ViolationIcon size={48} />
       ) : (
         act && (
           <span className="said-act">
@@ -56,7 +56,7 @@ export function CaptionBox({
       <div className="said">
         {over && <p className="said-over">{over}</p>}
         <p className="said-text">
-          <Explained text={text} fallback={unbroken(text)} />
+          <Explained text={text} fallback={withNonBreakingOperators(text)} />
         </p>
         {children}
       </div>

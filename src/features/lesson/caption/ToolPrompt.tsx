@@ -5,14 +5,14 @@ import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayer } from '../../../ui/state/usePlayer.ts'
 import { deactivateTool } from '../../../ui/stage/tools/active-tool.ts'
-import type { Tool } from '../../../ui/state/target.ts'
+import type { FaultTool } from '../../../ui/state/stage-target.ts'
 import { hasLinks } from '../../../view-model/scene/link-model.ts'
 import { strings } from '../../../ui/stage/tools/strings.ts'
 
 /** While a tool is in the hand, the sentence asks what it is for. */
-export function ToolPrompt({ tool }: { tool: Tool }) {
+export function ToolPrompt({ tool }: { tool: FaultTool }) {
   const player = usePlayer()
-  const isIdle = useUi(({ reach }) => reach.length === 0)
+  const isIdle = useUi(({ toolTargets: reach }) => reach.length === 0)
   // A phone has neither keys nor clicks.
   const isTouched = useMediaQuery('(pointer: coarse)')
   // Where the page scrolls as one, what can be aimed at comes into sight.
@@ -24,7 +24,7 @@ export function ToolPrompt({ tool }: { tool: Tool }) {
       tone="plain"
       text={strings[`${tool}What`]()}
       action={
-        <Button look="outline" onClick={() => deactivateTool(player)}>
+        <Button variant="outline" onClick={() => deactivateTool(player)}>
           {strings.putBack()} {!isTouched && <span className="text-13 text-muted">{strings.escape()}</span>}
         </Button>
       }

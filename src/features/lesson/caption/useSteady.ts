@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { lookTogether } from '../../../ui/state/throttled-subscribe.ts'
+import { subscribeThrottled } from '../../../ui/state/throttled-subscribe.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
 
@@ -41,7 +41,7 @@ export function useSteady<Said extends { readonly text: string }>(
     }
     // What waits for its frame may be out of date by then.
     let isLatest = true
-    const stop = lookTogether(player, () => (isRead() ? () => isLatest && next() : undefined), flushSync)
+    const stop = subscribeThrottled(player, () => (isRead() ? () => isLatest && next() : undefined), flushSync)
     return () => {
       isLatest = false
       stop()

@@ -20,7 +20,7 @@ import { askAside, useOutcome } from '../aside.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { getRunStatus } from '../../../view-model/narration/run-status.ts'
-import { usePlayer, usePlayerState, useView, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { bandOf, saysWhatCame } from './band.ts'
 import { describeEditWithDuration } from '../../../view-model/narration/counterfactual/describe-action.ts'
 import { askWhatWillHappen, cameSo, canExpect, guessText, useExpected } from './expected.ts'
@@ -33,33 +33,33 @@ import { strings } from './strings.ts'
 export function Changed() {
   const player = usePlayer()
   const state = usePlayerState()
-  const caption = useView(() => getCaption(player.run(), player.getState().moment))
+  const caption = usePlayerSelector(() => getCaption(player.run(), player.getState().moment))
   // The stage shows first what the act has done.
   const [isFresh] = useState(() => state.status === 'playing')
   const run = player.run()
   const { plan } = run
   const change = useChange()?.finding
-  const found = useView(() => change && refreshFindingCounts(change, run, player.getState().moment))
-  const isPast = useView(() => found !== undefined && !isSoUntilRead(found, player))
-  const leaders = useView(() => getLeadershipsUpTo(run, player.getState().moment).at(-1)?.leaders)
+  const found = usePlayerSelector(() => change && refreshFindingCounts(change, run, player.getState().moment))
+  const isPast = usePlayerSelector(() => found !== undefined && !isSoUntilRead(found, player))
+  const leaders = usePlayerSelector(() => getLeadershipsUpTo(run, player.getState().moment).at(-1)?.leaders)
   const finding = isPast ? undefined : found
   const [question] = getUnansweredQuestions(plan, player.session())
   // What is so all the same would answer what the story still asks.
   const shown = finding && question ? withoutSpoilers(finding) : finding
   const last = getUserEditsUpTo(plan, state.at).at(-1)
   const { expected } = useExpected()
-  const came = useView(() => (expected ? cameSo(expected, player) : ''))
+  const came = usePlayerSelector(() => (expected ? cameSo(expected, player) : ''))
   const guessed = useOutcome()
   const work = useWorkspace()
-  const isSent = last !== undefined && work.sent?.includes(last.intervention) === true
+  const isSent = last !== undefined && work.sharedScript?.includes(last.intervention) === true
   const isGoal = useGoal() !== undefined
-  const isReached = useView(() => {
+  const isReached = usePlayerSelector(() => {
     const standing = isGoal && standingOf(work)
     return standing && standing.kind === 'attempt' && standing.state === 'reached'
   })
   const hasBroken = (moment: Moment) =>
     getRunStatus(run, moment).violated.some(({ since = 0 }) => since > msToMicros(last?.intervention.atMs ?? 0))
-  const isNews = useView(() => hasBroken(state.moment))
+  const isNews = usePlayerSelector(() => hasBroken(state.moment))
   const said = bandOf({
     did: last ? describeEditWithDuration(last, run, state.moment, isSent) : '',
     finding,
@@ -120,11 +120,11 @@ function isSoUntilRead(found: Finding, player: Player): boolean {
 function Expectation() {
   const player = usePlayer()
   const { expected } = useExpected()
-  const isOpen = useView(canExpect)
+  const isOpen = usePlayerSelector(canExpect)
   if (expected?.run === player.run()) return <p className="said-why">{strings.youSay({ answer: expected.answer })}</p>
   return (
     isOpen && (
-      <Button look="link" className="said-link" onClick={() => askWhatWillHappen(player)}>
+      <Button variant="link" className="said-link" onClick={() => askWhatWillHappen(player)}>
         {strings.whatWillHappen()}
       </Button>
     )
@@ -141,12 +141,12 @@ function WaysBack() {
     <>
       <BigPlayButton />
       {canUndo && (
-        <Button look={isBegun ? 'filled' : 'outline'} className="rounded-pill" onClick={() => player.undo()}>
+        <Button variant={isBegun ? 'filled' : 'outline'} className="rounded-pill" onClick={() => player.undo()}>
           {strings.undo()} <span className="text-13 opacity-70 max-tablet:hidden">{strings.undoKey()}</span>
         </Button>
       )}
       {(isBegun || !canUndo) && (
-        <Button look="outline" onClick={() => backToStory(work)}>
+        <Button variant="outline" onClick={() => backToStory(work)}>
           {strings.backToStory()}
         </Button>
       )}
@@ -170,10 +170,10 @@ function Guess({ stop }: { stop: Stop }) {
   return (
     <>
       {' '}
-      <Button look="link" className="said-link" onClick={guess}>
+      <Button variant="link" className="said-link" onClick={guess}>
         {strings.guess()}
       </Button>{' '}
-      <Button look="link" className="said-link" onClick={() => player.answerAuthored(stop, 'skip')}>
+      <Button variant="link" className="said-link" onClick={() => player.answerAuthored(stop, 'skip')}>
         {strings.justShowMe()}
       </Button>
     </>

@@ -3,7 +3,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { isFixed } from '../../../ui/state/variant.ts'
+import { hasFixApplied } from '../../../ui/state/variant-runs.ts'
 import { placesIn, showAt, showStory } from './story.ts'
 import { strings } from './strings.ts'
 
@@ -20,16 +20,16 @@ export function StoryOrYours() {
   if (other === undefined || !run || beside) return null
   const acts = getUserEdits(run.plan)
   const name =
-    acts.length === 0 && isFixed(run, work)
+    acts.length === 0 && hasFixApplied(run, work)
       ? strings.fix
-      : acts.length > 0 && acts.every(({ intervention: line }) => work.sent?.includes(line))
+      : acts.length > 0 && acts.every(({ intervention: line }) => work.sharedScript?.includes(line))
         ? strings.sentRun
         : strings.yours
   return (
     <fieldset className="flex shrink-0 items-center rounded-card border border-line">
       <legend className="sr-only">{strings.whichRun()}</legend>
       <Button
-        look={isStory ? 'filled' : 'quiet'}
+        variant={isStory ? 'filled' : 'quiet'}
         className="text-14"
         aria-pressed={isStory}
         onClick={() => (isStory ? openRuns() : showStory(work))}
@@ -37,14 +37,14 @@ export function StoryOrYours() {
         {strings.story()}
       </Button>
       <Button
-        look={isStory ? 'quiet' : 'filled'}
+        variant={isStory ? 'quiet' : 'filled'}
         className="text-14"
         aria-pressed={!isStory}
         onClick={() => (isStory ? showAt(player, other) : openRuns())}
       >
         {name()}
       </Button>
-      <Button look="bare" aria-label={strings.allRuns()} onClick={openRuns}>
+      <Button variant="bare" aria-label={strings.allRuns()} onClick={openRuns}>
         <Icon name="chevron" size={16} />
       </Button>
     </fieldset>

@@ -6,7 +6,7 @@ import type { StopAnswer } from '../../../runtime/player/session.ts'
 import type { Stop } from '../../../core/engine/scenario.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { outcomeOf, quoted } from '../outcome.ts'
-import { pledgesAt } from '../../../ui/state/guarantee-status.ts'
+import { getGuaranteeList } from '../../../ui/state/guarantee-status.ts'
 import { askAside } from '../aside.ts'
 import { strings } from './strings.ts'
 
@@ -23,14 +23,14 @@ export const useExpected = create<{ readonly expected: Expected | null }>()(() =
 
 /** A promise can still break: what will happen is open. */
 export function canExpect(player: Player): boolean {
-  const { first, isOver } = pledgesAt(player)
-  return !isOver && first.length > 0 && first.every(({ stands }) => stands !== 'broken')
+  const { primary: first, hasEnded: isOver } = getGuaranteeList(player)
+  return !isOver && first.length > 0 && first.every(({ status: stands }) => stands !== 'broken')
 }
 
 /** The run waits for the answer, and goes on with it. */
 export function askWhatWillHappen(player: Player): void {
   const run = player.run()
-  const pledges = pledgesAt(player).first
+  const pledges = getGuaranteeList(player).primary
   const options = [strings.allKept(), ...pledges.map(({ title }) => strings.breaks({ promise: title }))]
   player.pause()
   askAside(player, {

@@ -4,16 +4,16 @@ import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { isFixed } from '../../../ui/state/variant.ts'
+import { hasFixApplied } from '../../../ui/state/variant-runs.ts'
 import { strings } from './strings.ts'
 
 /** A fix may have words of its own; it is the story's, and not the story. */
-const isStory = ({ run }: RunEntry, work: Workspace): boolean => isAuthoredRun(run.plan) && !isFixed(run, work)
+const isStory = ({ run }: RunEntry, work: Workspace): boolean => isAuthoredRun(run.plan) && !hasFixApplied(run, work)
 
 /** The story that a run belongs to: that of a fix is the one that it was made of. */
 function toldOf(entry: RunEntry, work: Workspace): string {
   const { runs } = work.player.getState()
-  const parent = isFixed(entry.run, work) ? runs.find(({ id }) => id === entry.parent) : undefined
+  const parent = hasFixApplied(entry.run, work) ? runs.find(({ id }) => id === entry.parent) : undefined
   return parent ? toldOf(parent, work) : JSON.stringify(entry.run.plan.authored)
 }
 
@@ -42,7 +42,7 @@ export function showStory(work: Workspace): void {
   const { player } = work
   const { story } = placesIn(work)
   if (story !== undefined) showAt(player, story)
-  else addStory(player, isFixed(player.run(), work) ? player.run().derive(work.origin) : toldRun(player.run()))
+  else addStory(player, hasFixApplied(player.run(), work) ? player.run().derive(work.origin) : toldRun(player.run()))
 }
 
 /** That for which the words of a run were written, with all that somebody has written since. */

@@ -1,4 +1,4 @@
-import { unbroken } from '../../../ui/browser/non-breaking.ts'
+import { withNonBreakingOperators } from '../../../ui/browser/non-breaking-spaces.ts'
 import { usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { partsOf } from './terms.ts'
 import { strings } from './entries.ts'
@@ -7,7 +7,7 @@ import './terms.css'
 /** A sentence whose terms say what they mean, to whoever points at them, taps them or comes by with the keyboard. While the run plays nobody could. */
 export function GlossaryText({ text }: { text: string }) {
   const { status } = usePlayerState()
-  const whole = unbroken(text)
+  const whole = withNonBreakingOperators(text)
   if (status === 'playing') return whole
   return partsOf(whole).map(({ text: words, term }, place) =>
     term ? (

@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import { isRecord } from '../../../core/engine/errors.ts'
 import { type NarrationMode, getActiveStops } from '../../../runtime/player/stops.ts'
 import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
-import { fromJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
+import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { isRetold } from '../retold.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
@@ -39,7 +39,7 @@ export function listenToOtherTabs(): () => void {
 export const useProgress = create<Progress>()(read)
 
 function read(): Progress {
-  const json = fromJson(kept.read())
+  const json = tryParseJson(kept.read())
   const { scenarios, telling } = isRecord(json) ? json : {}
   return {
     scenarios: isRecord(scenarios)
@@ -73,7 +73,7 @@ export const forget = (): void => write({ ...useProgress.getState(), scenarios: 
 /** Notes what is done with a scenario of the catalogue: seen to the end, and which answers were given. */
 export function keepProgress({ player, origin, isPreset }: Workspace): () => void {
   const look = () => {
-    const { theme, welcome } = useUi.getState()
+    const { theme, onboardingStep: welcome } = useUi.getState()
     // Whoever presents or rehearses learns nothing, and a newcomer's cluster has no story to be seen.
     if (theme === 'projector' || welcome !== null) return
     const { runs, shown, stop, status } = player.getState()

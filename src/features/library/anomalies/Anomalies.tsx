@@ -98,7 +98,7 @@ function Answer({ anomaly, level, happens }: AnswerProps) {
       }`}
       onClick={() => {
         openDrawer(null)
-        void opener.work(() => openAt(anomaly, level))
+        void opener.workspace(() => openAt(anomaly, level))
       }}
     >
       {answer}

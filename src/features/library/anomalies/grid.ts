@@ -4,12 +4,12 @@ import { loadProtocol } from '../../../content/protocol-registry.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
-import { createRun, inTurns } from '../../../ui/state/time-slicing.ts'
+import { createRun, runTimeSliced } from '../../../ui/state/time-slicing.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { openPreset, type Workspace } from '../../../ui/state/workspace.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { choose } from '../../lesson/store.ts'
-import { fold } from '../../../ui/components/Collapsible.tsx'
+import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 
 /** The anomalies of the chapter, each with the scenario that shows it. */
@@ -64,7 +64,7 @@ async function play(): Promise<Answers> {
   const runs = scenarios.flatMap((scenario) => levels.map(({ level }) => atLevel(scenario, level)))
   const happen: boolean[] = []
   // The page goes on meanwhile.
-  await inTurns(() => {
+  await runTimeSliced(() => {
     const next = runs[happen.length]
     if (next) happen.push(happensIn(next, protocol))
     return next === undefined
@@ -99,6 +99,6 @@ function variantAt({ variants = [] }: Scenario, level: string) {
 }
 
 export function showAnomalies(): void {
-  fold('anomalies', true)
+  setCollapsibleOpen('anomalies', true)
   useUi.getState().openDrawer('library')
 }

@@ -1,6 +1,6 @@
 import { Suspense, memo, use, type CSSProperties } from 'react'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { packedIn } from '../../../ui/browser/inlined-asset.ts'
+import { readInlinedAsset } from '../../../ui/browser/inlined-asset.ts'
 import { useProgress } from '../../lesson/progress/store.ts'
 import { isDone } from '../completion.ts'
 import { strings } from '../strings.ts'
@@ -30,7 +30,7 @@ type Pictures = Readonly<Record<string, Thumbnail>>
 /** They stand beside the built page, and packed within the one that is a single file. */
 async function load(): Promise<Pictures> {
   try {
-    const own = await packedIn<Pictures>('pictures')
+    const own = await readInlinedAsset<Pictures>('pictures')
     if (own) return own
     const answer = await fetch('./pictures.json')
     return answer.ok ? ((await answer.json()) as Pictures) : {}

@@ -51,7 +51,7 @@ export function Clock({ lecture }: { lecture: string }) {
         </label>
       )}
       <Button
-        look="link"
+        variant="link"
         className="text-14"
         onClick={() => {
           setNowMs(Date.now())

@@ -4,10 +4,10 @@ import { PlaceInLecture } from '../../lecture/playback/LecturePosition.tsx'
 import { follow } from '../../lecture/playback/follow.ts'
 import { turn } from '../../lecture/playback/navigate.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
-import { titleOf } from '../../../ui/state/run-title.ts'
+import { getWorkspaceTitle } from '../../../ui/state/workspace-helpers.ts'
 import { join, useHall } from '../state.ts'
 import { StopNumber } from '../StopNumber.tsx'
-import { Mark } from '../../../ui/components/Icon.tsx'
+import { Logo } from '../../../ui/components/Icon.tsx'
 import { ToastBar } from '../../../ui/notifications/ToastBar.tsx'
 import { useTheme } from '../../../ui/state/theme.ts'
 import { tickWhilePlaying } from '../../../ui/state/playback-clock.ts'
@@ -32,14 +32,14 @@ export function Speaker({ lecture }: { lecture: string }) {
   useEffect(() => work && tickWhilePlaying(work.player), [work])
   const turnTo = useStableCallback((by: 1 | -1) => void (work && turn(work, setWork, by)))
   useEffect(() => work && listenToKeys(work.player, turnTo), [work, turnTo])
-  const title = work && translate(titleOf(work))
+  const title = work && translate(getWorkspaceTitle(work))
   useEffect(() => {
     document.title = title === undefined ? strings.speaker() : strings.title({ scenario: title })
   }, [title])
   return (
     <div className="speaker">
       <header className="speaker-header">
-        <Mark />
+        <Logo />
         <h1 className="min-w-0 truncate text-18 font-bold">{title ?? strings.speaker()}</h1>
         {work && <PlaceInLecture work={work} put={setWork} hasMinutes />}
         <Audience inStep={inStep} />
@@ -71,7 +71,7 @@ function Audience({ inStep }: { inStep: WindowSync }) {
         {count === 0 ? strings.nobody() : isDark ? strings.isBlack() : strings.audience({ count })}
       </output>
       {count === 0 && (
-        <Button look="outline" onClick={openAudience}>
+        <Button variant="outline" onClick={openAudience}>
           {strings.openAudience()}
         </Button>
       )}

@@ -4,11 +4,11 @@ import { StopButtons } from '../Stops.tsx'
 import { toggleDark } from '../keys.ts'
 import { useHall } from '../state.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { Tick } from '../../../ui/components/Select.tsx'
+import { Checkbox } from '../../../ui/components/Select.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { loopText } from '../../../ui/timeline/stepping/loop.ts'
-import { usePlayer, usePlayerState, useView } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { playOrPause } from './keys.ts'
 import { strings } from './strings.ts'
 
@@ -21,7 +21,7 @@ export function SpeakerControls({ turn }: { turn: (by: 1 | -1) => void }) {
   return (
     <section aria-label={strings.steering()} dir="ltr" className="speaker-steering">
       <div className="flex items-center gap-2">
-        <Button look="outline" className="max-tablet:px-2.5!" onClick={() => turn(-1)}>
+        <Button variant="outline" className="max-tablet:px-2.5!" onClick={() => turn(-1)}>
           <Icon name="back" />
           {strings.previousStop()}
         </Button>
@@ -34,7 +34,7 @@ export function SpeakerControls({ turn }: { turn: (by: 1 | -1) => void }) {
         >
           <Icon name={isPlaying ? 'pause' : 'play'} size={28} />
         </button>
-        <Button look="outline" className="max-tablet:px-2.5!" onClick={() => turn(1)}>
+        <Button variant="outline" className="max-tablet:px-2.5!" onClick={() => turn(1)}>
           {strings.nextStop()}
           <Icon name="forward" />
         </Button>
@@ -44,7 +44,7 @@ export function SpeakerControls({ turn }: { turn: (by: 1 | -1) => void }) {
       <CompareButton />
       <Looping />
       <Button
-        look="outline"
+        variant="outline"
         aria-pressed={isDark}
         className="ms-auto aria-pressed:bg-ink aria-pressed:text-bg"
         onClick={toggleDark}
@@ -57,7 +57,7 @@ export function SpeakerControls({ turn }: { turn: (by: 1 | -1) => void }) {
 
 function Now() {
   const player = usePlayer()
-  const now = useView(() => formatTime(player.getState().at, player.run().plan))
+  const now = usePlayerSelector(() => formatTime(player.getState().at, player.run().plan))
   return <p className="min-w-20 text-end font-mono text-18 tabular-nums">{now}</p>
 }
 
@@ -67,7 +67,7 @@ function Looping() {
   const { loop } = usePlayerState()
   if (!loop) return null
   return (
-    <Button look="outline" className="text-14" onClick={() => player.loop(null)}>
+    <Button variant="outline" className="text-14" onClick={() => player.loop(null)}>
       <Icon name="loop" />
       {strings.loops({ stretch: loopText(player) })}
       <span className="sr-only">{strings.endLoop()}</span>
@@ -83,9 +83,9 @@ export function AboutKeys() {
   return (
     <div className="mt-4 border-t border-line pt-3 text-14 text-muted">
       <p>{strings.keys()}</p>
-      <Tick isOn={isOn} onTick={setLetterKeys}>
+      <Checkbox checked={isOn} onChange={setLetterKeys}>
         {strings.letters()}
-      </Tick>
+      </Checkbox>
     </div>
   )
 }

@@ -7,9 +7,9 @@ import type { Run } from '../../../runtime/run.ts'
 import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { getCaption } from '../../../view-model/narration/caption.ts'
-import { lazily } from '../../../ui/components/lazy-component.tsx'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { Stage } from '../../../ui/stage/Stage.tsx'
-import { usePlayer, usePlayerState, useView } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { AboutKeys } from './SpeakerControls.tsx'
 import { strings } from './strings.ts'
@@ -17,7 +17,7 @@ import type { Stop } from '../../../core/engine/scenario.ts'
 import type { StopAnswer } from '../../../runtime/player/session.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 
-const Sides = lazily(() => import('../../runs/compare/Sides.tsx'), 'Sides')
+const Sides = lazyComponent(() => import('../../runs/compare/Sides.tsx'), 'Sides')
 
 /** What is shown now, what comes next, and what there is to say about it. */
 export function SpeakerView() {
@@ -25,7 +25,7 @@ export function SpeakerView() {
   const { stop, beside } = usePlayerState()
   const run = player.run()
   const halts = useMemo(() => locateAllStops(run), [run])
-  const next = useView(() => {
+  const next = usePlayerSelector(() => {
     const { moment } = player.getState()
     return halts.findIndex((halt) => halt === findAdjacentStop(halts, 1, moment, stop?.index))
   })
@@ -58,7 +58,7 @@ export function SpeakerView() {
 
 function Caption() {
   const player = usePlayer()
-  const { text, detail } = useView(() => getCaption(player.run(), player.getState().moment))
+  const { text, detail } = usePlayerSelector(() => getCaption(player.run(), player.getState().moment))
   return (
     <>
       <p className="text-18 font-semibold">{text}</p>

@@ -3,7 +3,7 @@ import { createHall } from '../state.ts'
 import { packWork } from '../../saved-work/pack.ts'
 import { openWork } from '../../saved-work/unpack.ts'
 import { linkTo } from '../../share/linkTo.ts'
-import { openFirst, openPreset, type Workspace } from '../../../ui/state/workspace.ts'
+import { openDefaultWorkspace, openPreset, type Workspace } from '../../../ui/state/workspace.ts'
 import { WindowSync } from './WindowSync.ts'
 import type { Message, Role, Channel } from './messages.ts'
 
@@ -83,7 +83,7 @@ const page = (role: Role, work?: Workspace): Page => {
   return one
 }
 async function lecture() {
-  const audience = page('audience', await openFirst())
+  const audience = page('audience', await openDefaultWorkspace())
   const speaker = page('speaker')
   await within5s(() => expect(speaker.work).toBeDefined())
   return { audience, speaker }
@@ -97,7 +97,7 @@ afterEach(() => pages.forEach((one) => one.leave()))
 
 describe('two windows', () => {
   test('the one that comes is shown what the other shows, faults included', async () => {
-    const work = await openFirst()
+    const work = await openDefaultWorkspace()
     work.player.seek(2_000_000)
     work.player.intervene({ do: 'crash', node: 'n2' })
     const audience = page('audience', work)
@@ -226,7 +226,7 @@ describe('windows that go and come back', () => {
     await settled()
     expect(speaker.inStep.countOf('audience')).toBe(0)
     speaker.player.stepStop(1)
-    const again = page('audience', await openFirst())
+    const again = page('audience', await openDefaultWorkspace())
     await within5s(() => expect(again.shown).toEqual(speaker.shown))
     expect(speaker.inStep.countOf('audience')).toBe(1)
   })
@@ -255,7 +255,7 @@ describe('windows that go and come back', () => {
     audience.player.loop({ from: 500_000, to: 900_000 })
     await within5s(() => expect(speaker.shown).toEqual(audience.shown))
     audience.leave()
-    const again = page('audience', await openFirst())
+    const again = page('audience', await openDefaultWorkspace())
     await within5s(() => expect(again.shown).toEqual(speaker.shown))
     expect(again.shown).toMatchObject({ beside: { index: 0 }, loop: { from: 500_000, to: 900_000 } })
     speaker.leave()
@@ -287,7 +287,7 @@ describe('windows that go and come back', () => {
   test('a second audience joins, and both follow', async () => {
     const { audience, speaker } = await lecture()
     speaker.player.stepStop(1)
-    const second = page('audience', await openFirst())
+    const second = page('audience', await openDefaultWorkspace())
     await within5s(() => expect(second.shown).toEqual(speaker.shown))
     second.player.stepStop(1)
     await settled()

@@ -6,7 +6,7 @@ import { type Hall, hall } from '../state.ts'
 import { FileError } from '../../saved-work/error.ts'
 import { readWork, type WorkFile } from '../../saved-work/file.ts'
 import { areSame, markKept } from '../../saved-work/unsaved.ts'
-import { isStopped } from '../../../ui/state/long-task.ts'
+import { isAbortError } from '../../../ui/state/long-task.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { readMessage, type Message, type Role, type State, type Channel, broadcast } from './messages.ts'
 import { newId } from '../../saved-work/records.ts'
@@ -245,7 +245,7 @@ async function opened(packed: unknown, own: Workspace | undefined): Promise<Work
     markKept(work)
     return work
   } catch (error) {
-    if (error instanceof FileError || isStopped(error)) return undefined
+    if (error instanceof FileError || isAbortError(error)) return undefined
     throw error
   }
 }

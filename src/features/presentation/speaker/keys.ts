@@ -1,7 +1,7 @@
 import type { Player } from '../../../runtime/player/player.ts'
 import { toggleCompare } from '../../runs/compare/pair.ts'
 import { digitKeys, toggleDark } from '../keys.ts'
-import { listenForShortcuts, needsKey } from '../../../ui/browser/page-keys.ts'
+import { listenForShortcuts, controlHandlesKey } from '../../../ui/browser/keyboard-shortcuts.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { loopHere } from '../../../ui/timeline/stepping/loop.ts'
 
@@ -32,7 +32,7 @@ const letters: Readonly<Record<string, (player: Player) => void>> = {
 export const listenToKeys = (player: Player, turn: (by: 1 | -1) => void): (() => void) =>
   listenForShortcuts(({ key, ctrlKey, metaKey }, focused) => {
     if (ctrlKey || metaKey) return undefined
-    if (focused.matches('input[type=number]') && needsKey(focused, key)) return undefined
+    if (focused.matches('input[type=number]') && controlHandlesKey(focused, key)) return undefined
     if (key === ' ' && focused.matches('button, input')) return undefined
     const act = moves[key] ?? (useUi.getState().letterKeys ? letters[key.toLowerCase()] : undefined)
     return act && (() => act(player, turn))

@@ -1,7 +1,7 @@
 import { join } from '../state.ts'
 import * as v from 'valibot'
 import { integerRangeSchema } from '../../../core/engine/schema.ts'
-import { fromJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
+import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
 
 /** The talk of this browser, which outlives every window. */
 const kept = webStorageItem('localStorage', 'faultline.talk')
@@ -33,7 +33,7 @@ const talkSchema = v.strictObject({
 
 /** The talk that was kept as JSON, if it is that of this lecture; its length if it is another; else one of 45 minutes. */
 export function talkOf(lecture: string, json: string | null, nowMs: number): Talk {
-  const read = v.safeParse(talkSchema, fromJson(json))
+  const read = v.safeParse(talkSchema, tryParseJson(json))
   if (read.success && read.output.lecture === lecture) return read.output
   return { lecture, beganAtMs: nowMs, targetMinutes: read.success ? read.output.targetMinutes : 45 }
 }

@@ -1,5 +1,5 @@
-import { lazily } from '../../../ui/components/lazy-component.tsx'
-import { usePlayerState, usePlayer, useWorkspace, useView } from '../../../ui/state/usePlayer.ts'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+import { usePlayerState, usePlayer, useWorkspace, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { usePair, endComparing, pairIn, pairOf, runText } from './pair.ts'
 import { Sides } from './Sides.tsx'
 import type { CSSProperties } from 'react'
@@ -8,7 +8,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { type FixCost, usePrice } from './fix-cost.ts'
-import { isMendedBy } from '../../../ui/state/variant.ts'
+import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
 import { strings } from './strings.ts'
 import { formatTime } from '../../../view-model/scene/display-names.ts'
 import {
@@ -18,7 +18,7 @@ import {
   type TraceDivergence as Parted,
 } from '../../../view-model/narration/compare/trace-divergence.ts'
 
-const Lesson = lazily(() => import('../../lesson/Lesson.tsx'), 'Lesson')
+const Lesson = lazyComponent(() => import('../../lesson/Lesson.tsx'), 'Lesson')
 
 /** Two runs under one playhead: what became of each, and what the better one costs. A question takes the place of the price. */
 export function Compare() {
@@ -37,7 +37,7 @@ export function Compare() {
 function Outcome({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntry] }) {
   const player = usePlayer()
   const openDrawer = useUi((ui) => ui.openDrawer)
-  const isFix = isMendedBy(a.run, b.run, useWorkspace())
+  const isFix = isFixedVersion(a.run, b.run, useWorkspace())
   const price = usePrice(isFix ? [a, b] : undefined)
   return (
     <section aria-label={price ? strings.price() : strings.parting()} className="compare-outcome">
@@ -52,15 +52,15 @@ function Outcome({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntry] }) {
       </div>
       {price?.bars && <Bars bars={price.bars} />}
       <div className="compare-ways">
-        <Button look="filled" onClick={() => endComparing(player)}>
+        <Button variant="filled" onClick={() => endComparing(player)}>
           {strings.done()}
         </Button>
         {isFix && (
-          <Button look="link" className="text-14" onClick={() => tryToBreak(player, b)}>
+          <Button variant="link" className="text-14" onClick={() => tryToBreak(player, b)}>
             {strings.breakTheFix()}
           </Button>
         )}
-        <Button look="link" className="text-14" onClick={() => openDrawer('compare')}>
+        <Button variant="link" className="text-14" onClick={() => openDrawer('compare')}>
           {strings.inDetail()}
         </Button>
       </div>
@@ -93,7 +93,7 @@ function Bars({ bars }: { bars: NonNullable<FixCost['bars']> }) {
 /** Until when two runs are the same, as a way there; `isAlone`: and what comes next in each. */
 function Parting({ isAlone }: { isAlone: boolean }) {
   const player = usePlayer()
-  const { parting, isFromBeginning } = useView((each) => {
+  const { parting, isFromBeginning } = usePlayerSelector((each) => {
     const pair = pairIn(each.getState())
     return {
       parting: pair && findRunDivergence(pair),
@@ -109,7 +109,7 @@ function Parting({ isAlone }: { isAlone: boolean }) {
   return (
     <>
       <Button
-        look="link"
+        variant="link"
         className={isAlone ? 'text-16' : 'text-14'}
         aria-label={strings.goThere({ time })}
         onClick={() => goTo(player, parting)}

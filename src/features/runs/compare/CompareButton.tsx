@@ -10,7 +10,7 @@ export function CompareButton() {
   if (runs.filter(({ isHidden: isPruned }) => !isPruned).length < 2) return null
   return (
     <Button
-      look="outline"
+      variant="outline"
       className="text-14 aria-pressed:bg-ink aria-pressed:text-bg"
       aria-pressed={beside !== undefined}
       onClick={() => toggleCompare(player)}

@@ -1,10 +1,10 @@
 import type { RunDifference } from '../../../view-model/narration/compare/node-differences.ts'
 import { diffRunSetups } from '../../../view-model/narration/compare/setup-differences.ts'
 import { InlineForm } from '../../../ui/components/InlineForm.tsx'
-import { Panel } from '../../../ui/components/Panel.tsx'
+import { DrawerPanel } from '../../../ui/components/DrawerPanel.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { usePlayer, useView, usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerSelector, usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { differencesAt } from './Side.tsx'
 import { runText, usePair } from './pair.ts'
 import { Guarantees, Table } from './Guarantees.tsx'
@@ -12,8 +12,8 @@ import { strings } from './strings.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { complain } from '../../share/open.ts'
-import { openShared } from '../../../ui/state/workspace.ts'
-import { playBeside } from '../../../ui/state/variant.ts'
+import { openSharedLink } from '../../../ui/state/workspace.ts'
+import { compareWithVariant } from '../../../ui/state/variant-runs.ts'
 
 /** So many differences of one node are worth reading. */
 const MOST = 6
@@ -25,7 +25,7 @@ const rowsOf = (differences: readonly RunDifference[]) =>
 export function ComparePanel() {
   const player = usePlayer()
   const pair = usePair()
-  const nodes = useView(() => differencesAt(player))
+  const nodes = usePlayerSelector(() => differencesAt(player))
   const openDrawer = useUi((ui) => ui.openDrawer)
   const close = () => openDrawer(null)
   if (!pair) return null
@@ -33,7 +33,7 @@ export function ComparePanel() {
   const heads = [runText(a), runText(b)] as const
   const setting = diffRunSetups(a.run.plan, b.run.plan)
   return (
-    <Panel title={strings.inDetail()} onClose={close}>
+    <DrawerPanel title={strings.inDetail()} onClose={close}>
       <Guarantees pair={pair} />
       <Section title={strings.setting()}>
         {setting.length === 0 ? (
@@ -55,7 +55,7 @@ export function ComparePanel() {
         ))}
       </Section>
       <Another />
-    </Panel>
+    </DrawerPanel>
   )
 }
 
@@ -85,9 +85,9 @@ function Variants() {
       {variants.map((variant) => (
         <Button
           key={variant.id}
-          look="outline"
+          variant="outline"
           className="text-14"
-          onClick={() => playBeside(work, variant, variant.title)}
+          onClick={() => compareWithVariant(work, variant, variant.title)}
         >
           {translate(variant.title)}
         </Button>
@@ -100,7 +100,7 @@ function FromLink() {
   const player = usePlayer()
   const open = async (link: string) => {
     try {
-      const { player: other, origin, isPreset } = await openShared(link)
+      const { player: other, origin, isPreset } = await openSharedLink(link)
       const { shown } = player.getState()
       const source = { origin, isPreset, variant: other.getState().runs[0]?.variant }
       player.addRun(other.run(), { title: strings.linkTitle(), source })
@@ -112,9 +112,9 @@ function FromLink() {
   return (
     <InlineForm
       label={strings.linkLabel()}
-      button={strings.linkOpen()}
-      example={strings.linkLabel()}
-      onDone={(link) => void open(link)}
+      submitLabel={strings.linkOpen()}
+      urlPlaceholder={strings.linkLabel()}
+      onSubmit={(link) => void open(link)}
     />
   )
 }

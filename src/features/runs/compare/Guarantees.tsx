@@ -9,11 +9,11 @@ import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
-import { usePlayer, useView, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { getMetricLabel, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { runText, sidesOf } from './pair.ts'
 import { usePrice } from './fix-cost.ts'
-import { isMendedBy } from '../../../ui/state/variant.ts'
+import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
 import { strings } from './strings.ts'
 
 /** What both runs promised and whether they kept it, and what was measured of each. */
@@ -40,9 +40,9 @@ function standingOf(player: Player) {
 export function Guarantees({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntry] }) {
   const player = usePlayer()
   const [isWhole, setWhole] = useState(false)
-  const { kept, measured } = useView(() => standingOf(player))
+  const { kept, measured } = usePlayerSelector(() => standingOf(player))
   const worth = kept.filter((one) => one.a?.holds !== one.b?.holds || one.a?.holds === false)
-  const price = usePrice(isMendedBy(a.run, b.run, useWorkspace()) ? [a, b] : undefined)?.measured
+  const price = usePrice(isFixedVersion(a.run, b.run, useWorkspace()) ? [a, b] : undefined)?.measured
   const differing = measured.filter((one) => one.a !== one.b || one.name === price?.name)
   const heads = [runText(a), runText(b)] as const
   const measuredIn = ({ name, ...one }: (typeof measured)[number]) => {
@@ -75,7 +75,7 @@ export function Guarantees({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntr
       </Section>
       <Section title={strings.measures()}>
         <Table caption={strings.measures()} heads={heads} rows={(isWhole ? measured : differing).map(measuredIn)} />
-        <Button look="link" className="text-14" onClick={() => setWhole(!isWhole)}>
+        <Button variant="link" className="text-14" onClick={() => setWhole(!isWhole)}>
           {isWhole ? strings.fewerMeasures() : strings.allMeasures()}
         </Button>
       </Section>

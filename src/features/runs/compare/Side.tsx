@@ -6,7 +6,7 @@ import { usePlayer, usePlayerState, useWorkspace, WorkspaceContext } from '../..
 import { translate } from '../../../lib/i18n.ts'
 import { describeFork } from '../../../view-model/narration/compare/setup-differences.ts'
 import { pairOf, runText, sidesOf, usePair } from './pair.ts'
-import { isMendedBy } from '../../../ui/state/variant.ts'
+import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
 import { strings } from './strings.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
 import type { World } from '../../../core/engine/world.ts'
@@ -76,7 +76,7 @@ function useTitle(entry: RunEntry): string {
   const other = usePair()?.find((one) => one !== entry)
   const name = runText(entry)
   const fix = work.origin.variants?.find(({ id }) => id === 'fixed')
-  if (fix && other && isMendedBy(other.run, entry.run, work)) {
+  if (fix && other && isFixedVersion(other.run, entry.run, work)) {
     return strings.titled({ name, what: translate(fix.title) })
   }
   const parent = runs.find(({ id }) => id === entry.parent)

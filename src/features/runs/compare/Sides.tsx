@@ -1,14 +1,14 @@
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { usePlayerState, useView, useWorkspace, usePlayer } from '../../../ui/state/usePlayer.ts'
+import { usePlayerState, usePlayerSelector, useWorkspace, usePlayer } from '../../../ui/state/usePlayer.ts'
 import './compare.css'
 import { usePair, endComparing, runText, sidesOf } from './pair.ts'
 import { differencesAt, Side } from './Side.tsx'
-import { Octagon, Icon } from '../../../ui/components/Icon.tsx'
+import { ViolationIcon, Icon } from '../../../ui/components/Icon.tsx'
 import { formatList } from '../../../view-model/scene/display-names.ts'
 import { type OutcomeSummary, summarizeOutcomes } from '../../../view-model/narration/compare/outcomes.ts'
 import { strings } from './strings.ts'
 import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
-import { isMendedBy } from '../../../ui/state/variant.ts'
+import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
 import { useEffect } from 'react'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
@@ -52,7 +52,7 @@ function Verdict({ said, isFirst }: { said: OutcomeSummary | undefined; isFirst:
             <span>{stillText(broken, why)}</span>
           ) : (
             <span className="compare-broken">
-              <Octagon size={16} />
+              <ViolationIcon size={16} />
               {strings.breaks({ promises: promisesText(broken) })}
             </span>
           ))}
@@ -80,12 +80,12 @@ const stillText = (broken: readonly string[], why: string | undefined): string =
 /** What became of both compared runs up to the playhead; undefined where nothing differs that people would mind. */
 function useVerdicts(): readonly [OutcomeSummary, OutcomeSummary] | undefined {
   const work = useWorkspace()
-  return useView((player) => {
+  return usePlayerSelector((player) => {
     const [a, b] = sidesOf(player)
     const said = a && b && summarizeOutcomes(a, b)
     if (!said) return undefined
     // Of a story whose fix breaks nothing less its author knows that it is one.
-    const isFix = isAuthoredRun(a.run.plan) && isMendedBy(a.run, b.run, work)
+    const isFix = isAuthoredRun(a.run.plan) && isFixedVersion(a.run, b.run, work)
     const isBetter = isFix && said[1].tone === 'plain' && !said[1].isNeutral
     return isBetter ? [said[0], { ...said[1], tone: 'kept' }] : said
   })
@@ -93,12 +93,12 @@ function useVerdicts(): readonly [OutcomeSummary, OutcomeSummary] | undefined {
 
 /** Has both stages mark the nodes that differ. */
 function Differing() {
-  const ids = useView((player) => differencesAt(player).map(({ node }) => node))
+  const ids = usePlayerSelector((player) => differencesAt(player).map(({ node }) => node))
   const key = ids.join()
   useEffect(() => {
-    useUi.setState({ differing: new Set(key === '' ? [] : key.split(',')) })
+    useUi.setState({ differingNodes: new Set(key === '' ? [] : key.split(',')) })
   }, [key])
-  useEffect(() => () => useUi.setState({ differing: new Set() }), [])
+  useEffect(() => () => useUi.setState({ differingNodes: new Set() }), [])
   return null
 }
 

@@ -9,7 +9,7 @@ import { strings } from './strings.ts'
 import { useEffect, useReducer } from 'react'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { record } from '../../../ui/state/time-slicing.ts'
+import { recordRun } from '../../../ui/state/time-slicing.ts'
 import { LimitExceededError } from '../../../core/engine/errors.ts'
 
 /** What a fix costs in two runs that differ by it alone. */
@@ -101,7 +101,7 @@ export function usePrice(pair: readonly [RunEntry, RunEntry] | undefined): FixCo
     if (!broken || !fixed || known.has(fixed)) return undefined
     const measure = async () => {
       try {
-        for (const run of [broken, fixed]) await record(run)
+        for (const run of [broken, fixed]) await recordRun(run)
         known.set(fixed, priceIn(broken, fixed, work))
         render()
       } catch (error) {

@@ -11,7 +11,7 @@ import {
   findRunDivergence,
 } from '../../../view-model/narration/compare/trace-divergence.ts'
 import { endComparing, pairIn } from './pair.ts'
-import { isFixed, mendedOf, playBeside } from '../../../ui/state/variant.ts'
+import { hasFixApplied, getFixedRun, compareWithVariant } from '../../../ui/state/variant-runs.ts'
 import { summarizeOutcomes } from '../../../view-model/narration/compare/outcomes.ts'
 
 function compared(player: Player) {
@@ -29,7 +29,7 @@ async function atItsFix(id: string, variant?: string) {
   }
   const fix = origin.variants?.find((each) => each.id === 'fixed')
   if (!fix) throw new Error('it has no fix')
-  playBeside(work, fix, 'in whatever language')
+  compareWithVariant(work, fix, 'in whatever language')
   return work
 }
 
@@ -52,17 +52,17 @@ test('whoever looks at the fixed run alone is told that it is the fixed one, wha
   const work = await atItsFix('E3', 'opening')
   const { player } = work
   player.compare(null)
-  expect(isFixed(player.run(), work)).toBe(true)
+  expect(hasFixApplied(player.run(), work)).toBe(true)
   expect(placesIn(work)).toEqual({ story: 0, other: 1 })
   player.seek(1_000_000)
   player.intervene({ do: 'crash', node: 'n2' })
-  expect(isFixed(player.run(), work)).toBe(true)
+  expect(hasFixApplied(player.run(), work)).toBe(true)
   expect(isOwn(work)).toBe(true)
 })
 
 test.each(scenarioIds)('%s is not its own fix', async (id) => {
   const work = await openPreset(id)
-  expect(isFixed(work.player.run(), work)).toBe(false)
+  expect(hasFixApplied(work.player.run(), work)).toBe(false)
 })
 
 test('what the fix does not mend is said of it, and how it was', async () => {
@@ -102,7 +102,7 @@ test.each([
   const { player, origin } = work
   const other = origin.variants?.find((each) => each.id === variant)
   if (!other) throw new Error('there is no such variant')
-  playBeside(work, other, 'in whatever language')
+  compareWithVariant(work, other, 'in whatever language')
   player.seek(ms * 1000 - 1)
   expect(findRunDivergence(compared(player))).toBeUndefined()
   player.seek(ms * 1000)
@@ -117,7 +117,7 @@ test('Vector clocks catch concurrency, and its fix: where they part is told by w
   player.seek(1_020_000)
   player.intervene({ do: 'crash', node: 'S1' })
   const run = player.run()
-  const fixed = mendedOf(run, work)
+  const fixed = getFixedRun(run, work)
   if (!fixed) throw new Error('D7 has a fix')
   const mine = player.getState().shown
   player.addRun(fixed, { title: 'fixed' })

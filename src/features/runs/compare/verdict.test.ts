@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { endangeredAt } from '../../../ui/state/at-risk-writes.ts'
+import { getAtRiskWrites } from '../../../ui/state/at-risk-writes.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { createOpKindLookup } from '../../../core/checkers/operations.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
@@ -8,7 +8,7 @@ import { runToEnd, type FinishedRun } from '../../../runtime/verdicts.ts'
 import { openPreset } from '../../../ui/state/workspace.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { priceIn } from './fix-cost.ts'
-import { mendedOf } from '../../../ui/state/variant.ts'
+import { getFixedRun } from '../../../ui/state/variant-runs.ts'
 import { summarizeOutcomes, type RunSnapshot } from '../../../view-model/narration/compare/outcomes.ts'
 
 /** What the page says of a story and of the same with its fix, once both have been played to their end. */
@@ -20,7 +20,7 @@ const mended = scenarios.flatMap(({ id, logs }) => (logs === undefined ? [id] : 
 async function compare(id: string) {
   const work = await openPreset(id)
   const run = work.player.run()
-  const fixed = mendedOf(run, work)
+  const fixed = getFixedRun(run, work)
   if (!fixed) throw new Error('it has no fix')
   const [a, b] = [run, fixed].map((one) => {
     const { timeline, plan } = one
@@ -111,11 +111,11 @@ test('as people read it', async () => {
 test('as many writes are said to be at risk as the stage marks', async () => {
   const work = await openPreset('J5')
   const run = work.player.run()
-  const sides = [run, mendedOf(run, work) ?? run].map((one) => {
+  const sides = [run, getFixedRun(run, work) ?? run].map((one) => {
     one.timeline.advanceTo(one.plan.endsAt)
     return { run: one, moment: one.timeline.momentAt(5_500_000) }
   })
   const [one, other] = sides as [RunSnapshot, RunSnapshot]
-  expect(endangeredAt(other.run, other.moment).size).toBe(24)
+  expect(getAtRiskWrites(other.run, other.moment).size).toBe(24)
   expect(summarizeOutcomes(one, other)?.[1].text).toBe('24 of Ana’s writes are out of reach.')
 })

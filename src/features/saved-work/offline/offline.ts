@@ -62,7 +62,7 @@ async function tellCovered(registration: ServiceWorkerRegistration): Promise<voi
   const isAnother = answer?.ok && answer.headers.get('content-type')?.startsWith('text/html')
   if (!isAnother && answer?.type !== 'opaqueredirect') return
   const go = () => void registration.unregister().then(() => location.reload())
-  useUi.getState().notify({ text: strings.covered(), actions: [{ label: strings.showCovered(), go }] })
+  useUi.getState().setNotice({ text: strings.covered(), actions: [{ label: strings.showCovered(), onClick: go }] })
 }
 
 /** Says to a version that waits which one this is: it says so if it is a newer one, and takes over if it is the same. */
@@ -83,8 +83,8 @@ async function tellIfReplaced(): Promise<void> {
   const response = await fetch('./', { cache: 'no-store' }).catch(() => undefined)
   const page = response?.ok ? await response.text() : ''
   if (name === undefined || !isPage(page) || page.includes(name)) return
-  const reload = { label: strings.reload(), go: () => location.reload() }
-  useUi.getState().notify({ text: hasRefused() ? strings.replaced() : strings.replacedKept(), actions: [reload] })
+  const reload = { label: strings.reload(), onClick: () => location.reload() }
+  useUi.getState().setNotice({ text: hasRefused() ? strings.replaced() : strings.replacedKept(), actions: [reload] })
 }
 
 /** The address of the script by which this page was begun: each version has another one. */

@@ -1,4 +1,4 @@
-import { saveFile, fileNameOf } from '../../../ui/browser/download.ts'
+import { downloadText, toSafeFileName } from '../../../ui/browser/download.ts'
 import { withLinkInside } from './linkInside.ts'
 
 /** The build puts the whole page into one file, unless it is that file already. */
@@ -10,7 +10,7 @@ export async function savePageAt(link: string, title: string): Promise<boolean> 
     const response = await fetch(wholePage ?? '')
     const page = await response.text()
     if (!response.ok || !isPage(page)) return false
-    saveFile(fileNameOf(title, 'html'), link === '' ? page : withLinkInside(page, link), 'text/html')
+    downloadText(toSafeFileName(title, 'html'), link === '' ? page : withLinkInside(page, link), 'text/html')
     return true
   } catch {
     return false

@@ -60,11 +60,11 @@ export function Board({ run }: { run: Run }) {
       {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no such tag, and its own role hides the things inside */}
       <svg ref={svg} className="stage" role="group" aria-label={strings.cluster()} />
       <div className="board-tools text-13 text-muted">
-        <Button look="outline" className="text-14 text-ink" onClick={() => acts.add('server')}>
+        <Button variant="outline" className="text-14 text-ink" onClick={() => acts.add('server')}>
           <Icon name="plus" size={18} />
           {strings.addServer()}
         </Button>
-        <Button look="outline" className="text-14 text-ink" onClick={() => acts.add('client')}>
+        <Button variant="outline" className="text-14 text-ink" onClick={() => acts.add('client')}>
           <Icon name="plus" size={18} />
           {strings.addClient()}
         </Button>

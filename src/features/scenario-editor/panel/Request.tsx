@@ -20,7 +20,7 @@ import {
   namedBy,
 } from '../edits/workload.ts'
 import { strings } from '../strings.ts'
-import { Choice, TextField, NumberRow } from '../../../ui/components/form-fields.tsx'
+import { SelectRow, TextField, NumberRow } from '../../../ui/components/form-fields.tsx'
 import type { ServerArgument } from '../../../core/engine/protocol.ts'
 import { CheckboxGroup } from '../../../ui/components/CheckboxGroup.tsx'
 
@@ -53,17 +53,17 @@ export function Request({ plan, line, place }: RequestProps) {
         {sentence(line, plan)}
       </summary>
       <div className="ms-6 pb-3">
-        <Choice
+        <SelectRow
           label={strings.who()}
           value={(isClients ? line.client : line.node) ?? ''}
           choices={asking.map(named)}
-          onValue={(id) => set({ ...line, ...(isClients ? { client: id } : { node: id }) })}
+          onChange={(id) => set({ ...line, ...(isClients ? { client: id } : { node: id }) })}
         />
-        <Choice
+        <SelectRow
           label={strings.operation()}
           value={line.op}
           choices={operations.map(({ op, label }) => ({ value: op, label: translate(label) }))}
-          onValue={(op) => {
+          onChange={(op) => {
             const next = operations.find((each) => each.op === op)
             if (next) replace(asOperation(scenario, line, next))
           }}
@@ -75,7 +75,7 @@ export function Request({ plan, line, place }: RequestProps) {
           <TextField
             label={strings.key()}
             value={line.key ?? ''}
-            onValue={(key) => set(key === '' ? omit(line, 'key') : { ...line, key })}
+            onChange={(key) => set(key === '' ? omit(line, 'key') : { ...line, key })}
           />
         )}
         {operation?.takes.includes('value') && operation.serverArgument?.in !== 'value' && (
@@ -83,15 +83,15 @@ export function Request({ plan, line, place }: RequestProps) {
             label={strings.value()}
             value={line.value === undefined ? '' : formatOpValue(line.value)}
             placeholder={strings.valueHint()}
-            onValue={(text) => set(text === '' ? omit(line, 'value') : { ...line, value: parseOpValue(text) })}
+            onChange={(text) => set(text === '' ? omit(line, 'value') : { ...line, value: parseOpValue(text) })}
           />
         )}
         {isClients && asked.length > 0 && (
-          <Choice
+          <SelectRow
             label={strings.to()}
             value={line.to ?? ''}
             choices={[{ value: '', label: strings.anybody() }, ...asked.map(named)]}
-            onValue={(to) => set(to === '' ? omit(line, 'to') : { ...line, to })}
+            onChange={(to) => set(to === '' ? omit(line, 'to') : { ...line, to })}
           />
         )}
         <Times line={line} endMs={scenario.endMs} set={set} />
@@ -119,17 +119,17 @@ function Times({ line, endMs, set }: TimesProps) {
   ]
   return (
     <>
-      <Choice
+      <SelectRow
         label={strings.when()}
         value={timing}
         choices={choices}
-        onValue={(value) => set(asTiming(line, value as Timing))}
+        onChange={(value) => set(asTiming(line, value as Timing))}
       />
       <NumberRow
         label={timing === 'every' ? strings.first() : strings.at()}
         unit={strings.ms()}
         value={line.atMs ?? 0}
-        onValue={(atMs) => set({ ...line, atMs })}
+        onChange={(atMs) => set({ ...line, atMs })}
       />
       {timing === 'every' && (
         <NumberRow
@@ -137,7 +137,7 @@ function Times({ line, endMs, set }: TimesProps) {
           unit={strings.ms()}
           value={line.every ?? 1}
           min={1}
-          onValue={(every) => set({ ...line, every })}
+          onChange={(every) => set({ ...line, every })}
         />
       )}
       {timing === 'poisson' && (
@@ -147,7 +147,7 @@ function Times({ line, endMs, set }: TimesProps) {
           value={line.poissonPerSecond ?? 1}
           min={0.001}
           max={1000}
-          onValue={(poissonPerSecond) => set({ ...line, poissonPerSecond })}
+          onChange={(poissonPerSecond) => set({ ...line, poissonPerSecond })}
         />
       )}
       {timing !== 'once' && (
@@ -155,7 +155,7 @@ function Times({ line, endMs, set }: TimesProps) {
           label={strings.until()}
           unit={strings.ms()}
           value={line.untilMs ?? endMs}
-          onValue={(untilMs) => set({ ...line, untilMs })}
+          onChange={(untilMs) => set({ ...line, untilMs })}
         />
       )}
     </>
@@ -204,21 +204,21 @@ function Named({ names, whom, plan, line, set }: NamedProps) {
       <div className="border-b border-line py-2 text-14">
         <CheckboxGroup
           label={label}
-          choices={choicesOf(whom)}
-          chosen={parseNodeIds(line.value)}
-          onChosen={(value) => set({ ...line, value })}
+          options={choicesOf(whom)}
+          selected={parseNodeIds(line.value)}
+          onChange={(value) => set({ ...line, value })}
         />
       </div>
     )
   }
   const { key = '' } = line
   return (
-    <Choice
+    <SelectRow
       label={label}
       value={key}
       // What a text had named stays until something else is chosen.
       choices={choicesOf(whom.includes(key) ? whom : [key, ...whom])}
-      onValue={(next) => set({ ...line, key: next })}
+      onChange={(next) => set({ ...line, key: next })}
     />
   )
 }

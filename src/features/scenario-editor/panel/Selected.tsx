@@ -10,7 +10,7 @@ import { hasLink } from '../edits/links.ts'
 import { isClient, nodeOf, regionsOf, jobsOf } from '../edits/listed.ts'
 import { canRemove, giveRole, placeInRegion, renameNode } from '../edits/nodes.ts'
 import { strings } from '../strings.ts'
-import { Choice, TextField } from '../../../ui/components/form-fields.tsx'
+import { SelectRow, TextField } from '../../../ui/components/form-fields.tsx'
 
 interface SelectedProps {
   readonly id: string
@@ -31,28 +31,28 @@ export function Selected({ id, plan, acts }: SelectedProps) {
       <TextField
         label={strings.name()}
         value={node.name}
-        onValue={(name) => change((before) => renameNode(before, id, name))}
+        onChange={(name) => change((before) => renameNode(before, id, name))}
       />
       {!isClient(scenario, id) && roles.length > 1 && (
-        <Choice
+        <SelectRow
           label={strings.role()}
           value={node.role}
           choices={roles.map((role) => ({ value: role, label: translate(role) }))}
-          onValue={(role) => change((before) => giveRole(before, id, role))}
+          onChange={(role) => change((before) => giveRole(before, id, role))}
         />
       )}
       <TextField
         label={strings.region()}
         value={nodeOf(scenario, id)?.region ?? ''}
-        offered={regionsOf(scenario)}
-        onValue={(region) => change((before) => placeInRegion(before, id, region))}
+        suggestions={regionsOf(scenario)}
+        onChange={(region) => change((before) => placeInRegion(before, id, region))}
       />
       <div className="py-2 text-14">
         <CheckboxGroup
           label={strings.linkedTo()}
-          choices={others.map((other) => ({ value: other.id, label: other.name }))}
-          chosen={linked}
-          onChosen={(now) => {
+          options={others.map((other) => ({ value: other.id, label: other.name }))}
+          selected={linked}
+          onChange={(now) => {
             for (const other of now) if (!linked.includes(other)) acts.link(id, other)
             for (const other of linked) if (!now.includes(other)) acts.unlink(id, other)
           }}

@@ -8,13 +8,13 @@ import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { withSetting } from '../../../core/engine/setting.ts'
-import { ConfigWarnings, Knobs } from '../../../ui/components/knobs/Knobs.tsx'
+import { ConfigWarnings, ProtocolKnobs } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
 import { chooseProtocol, goOnWith, startAnew } from '../begin.ts'
 import { actsOn } from '../board/commands.ts'
 import { change, useDraft } from '../draft.ts'
 import { useBuilding } from '../state.ts'
 import { strings } from '../strings.ts'
-import { Choice, TextField, NumberRow, RangeRow } from '../../../ui/components/form-fields.tsx'
+import { SelectRow, TextField, NumberRow, RangeRow } from '../../../ui/components/form-fields.tsx'
 import { Selected } from './Selected.tsx'
 import { setNetwork, setRegionDelay, usualDelay } from '../edits/links.ts'
 import { regionsOf } from '../edits/listed.ts'
@@ -34,7 +34,7 @@ export function Settings({ plan }: { plan: Plan }) {
         <TextField
           label={strings.title()}
           value={scenario.title}
-          onValue={(title) => change((before) => ({ ...before, title: title || strings.ownTitle() }))}
+          onChange={(title) => change((before) => ({ ...before, title: title || strings.ownTitle() }))}
         />
         {/* As high as what it waits for: what is below must not move away from under a pointer. */}
         <Suspense fallback={<ProtocolChoice protocol={protocol} titles={new Map()} />}>
@@ -52,23 +52,23 @@ export function Settings({ plan }: { plan: Plan }) {
           unit={strings.ms()}
           value={scenario.endMs}
           min={1}
-          onValue={(endMs) => change((before) => ({ ...before, endMs }))}
+          onChange={(endMs) => change((before) => ({ ...before, endMs }))}
         />
         <NumberRow
           label={strings.pace()}
           unit={strings.paceUnit()}
           value={Math.round(plan.pace * 100) / 100}
           min={0.001}
-          onValue={(pace) => change((before) => ({ ...before, pace }))}
+          onChange={(pace) => change((before) => ({ ...before, pace }))}
         />
         <NumberRow
           label={strings.seed()}
           value={scenario.seed}
           max={Number.MAX_SAFE_INTEGER}
-          onValue={(seed) => change((before) => ({ ...before, seed: Math.round(seed) }))}
+          onChange={(seed) => change((before) => ({ ...before, seed: Math.round(seed) }))}
         />
       </Section>
-      <Knobs
+      <ProtocolKnobs
         protocol={protocol}
         config={config}
         onSet={(setting) => change((before) => withSetting(before, setting))}
@@ -105,11 +105,11 @@ function ProtocolChoice({ protocol, titles }: { protocol: Protocol; titles: Read
   const all = new Map(titles).set(protocol.id, protocol.title)
   const choices = [...all].map(([value, title]) => ({ value, label: translate(title) }))
   return (
-    <Choice
+    <SelectRow
       label={strings.protocol()}
       value={protocol.id}
       choices={choices.toSorted((a, b) => a.label.localeCompare(b.label))}
-      onValue={(other) => void chooseProtocol(other)}
+      onChange={(other) => void chooseProtocol(other)}
     />
   )
 }
@@ -160,13 +160,13 @@ function Network({ scenario }: { scenario: Scenario }) {
           label={strings.delay()}
           unit={strings.ms()}
           value={usualDelay(scenario)}
-          onValue={(delayMs) => change((before) => setNetwork(before, { delayMs }))}
+          onChange={(delayMs) => change((before) => setNetwork(before, { delayMs }))}
         />
         <RangeRow
           label={strings.clientDelay()}
           unit={strings.ms()}
           value={usualDelay(scenario, { client: true })}
-          onValue={(clientDelayMs) => change((before) => setNetwork(before, { clientDelayMs }))}
+          onChange={(clientDelayMs) => change((before) => setNetwork(before, { clientDelayMs }))}
         />
         {hasExtraDelays(scenario.network) && <p className="text-14 text-muted">{strings.extraDelays()}</p>}
         <NumberRow
@@ -174,7 +174,7 @@ function Network({ scenario }: { scenario: Scenario }) {
           unit={strings.percent()}
           value={scenario.network?.lossPct ?? 0}
           max={100}
-          onValue={(lossPct) => change((before) => setNetwork(before, { lossPct }))}
+          onChange={(lossPct) => change((before) => setNetwork(before, { lossPct }))}
         />
       </Section>
       <Section title={strings.regions()}>
@@ -185,7 +185,7 @@ function Network({ scenario }: { scenario: Scenario }) {
             label={strings.between({ a, b })}
             unit={strings.ms()}
             value={usualDelay(scenario, { region: a }, { region: b })}
-            onValue={(delayMs) => change((before) => setRegionDelay(before, a, b, delayMs))}
+            onChange={(delayMs) => change((before) => setRegionDelay(before, a, b, delayMs))}
           />
         ))}
       </Section>
@@ -208,7 +208,7 @@ function Workload({ plan }: { plan: Plan }) {
         ))}
       </ul>
       {operationsOf(scenario, protocol).length > 0 && (
-        <Button look="outline" className="mt-3 text-14" onClick={() => change(addOp)}>
+        <Button variant="outline" className="mt-3 text-14" onClick={() => change(addOp)}>
           {strings.addLine()}
         </Button>
       )}

@@ -87,11 +87,11 @@ export function ScenarioText({ text, onText, problem, hint }: ScenarioTextProps)
       </output>
       <p className="flex flex-wrap gap-2">
         {marked && (
-          <Button look="outline" onClick={() => goTo(marked)}>
+          <Button variant="outline" onClick={() => goTo(marked)}>
             {strings.goToLine({ line: marked.line })}
           </Button>
         )}
-        <Button look="outline" onClick={tidyUp}>
+        <Button variant="outline" onClick={tidyUp}>
           {strings.tidy()}
         </Button>
       </p>

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { translate } from '../../../lib/i18n.ts'
-import { Select, Tick } from '../../../ui/components/Select.tsx'
+import { Select, Checkbox } from '../../../ui/components/Select.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { strings as saysPage } from '../../../ui/strings.ts'
@@ -31,17 +31,17 @@ export function EmbedThis({ link }: { link: string }) {
         {strings.embedPurpose()} {site.reach !== 'everyone' && strings.asFarAsLink()}
       </p>
       <div className="flex flex-wrap items-center gap-x-5 text-14">
-        <Tick isOn={choices.hasControls} onTick={(hasControls) => change({ hasControls })}>
+        <Checkbox checked={choices.hasControls} onChange={(hasControls) => change({ hasControls })}>
           {strings.controls()}
-        </Tick>
-        <Tick isOn={choices.playsAtOnce} onTick={(playsAtOnce) => change({ playsAtOnce })}>
+        </Checkbox>
+        <Checkbox checked={choices.playsAtOnce} onChange={(playsAtOnce) => change({ playsAtOnce })}>
           {strings.autoplay()}
-        </Tick>
+        </Checkbox>
         <Select
           label={strings.look()}
           options={looks.map(({ id, title }) => ({ id, title: title() }))}
-          chosen={choices.theme}
-          onChoose={(theme) => change({ theme })}
+          value={choices.theme}
+          onChange={(theme) => change({ theme })}
         />
       </div>
       <CopyBox label={strings.code()} text={code} says={strings}>

@@ -1,8 +1,8 @@
 import { ScenarioError, formatValue } from '../../../core/engine/errors.ts'
 import { LinkError } from '../../../runtime/share-link/error.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { isStopped } from '../../../ui/state/long-task.ts'
-import { openPreset, openShared, type Workspace } from '../../../ui/state/workspace.ts'
+import { isAbortError } from '../../../ui/state/long-task.ts'
+import { openPreset, openSharedLink, type Workspace } from '../../../ui/state/workspace.ts'
 import { commandIn, VERSION, type Command, type News } from './api.ts'
 import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
@@ -45,14 +45,14 @@ async function answer(data: unknown, work: Workspace, put: (work: Workspace) => 
     return undefined
   } catch (error) {
     // Something else was to be opened meanwhile.
-    if (isStopped(error)) return undefined
+    if (isAbortError(error)) return undefined
     if (!(error instanceof ScenarioError) && !(error instanceof LinkError)) throw error
     return { type: 'error', of: typeOf(data), message: translate(error.message) }
   }
 }
 
 const opened = (command: Command & { type: 'open' }): Promise<Workspace> =>
-  'link' in command ? openShared(command.link) : openPreset(command.scenario, command.variant)
+  'link' in command ? openSharedLink(command.link) : openPreset(command.scenario, command.variant)
 
 function typeOf(data: unknown): string {
   const type = (data as { readonly type?: unknown } | null)?.type

@@ -50,7 +50,7 @@ export function Animation({ look }: { look: Look }) {
             return (
               <Button
                 key={name}
-                look="link"
+                variant="link"
                 className="text-14"
                 disabled={isEmpty || filming !== null}
                 aria-label={strings.saveAnimation({ format: name })}
@@ -75,8 +75,8 @@ export function Animation({ look }: { look: Look }) {
               }),
             })),
           ]}
-          chosen={String(begin?.id ?? '')}
-          onChoose={(chosen) => setFrom(chosen === '' ? undefined : Number(chosen))}
+          value={String(begin?.id ?? '')}
+          onChange={(chosen) => setFrom(chosen === '' ? undefined : Number(chosen))}
         />
       )}
       {isEmpty && <p className="text-13 text-muted">{strings.nothingYet()}</p>}
@@ -108,7 +108,7 @@ function Progress({ done, all }: { done: number; all: number }) {
           {done === all ? strings.writing() : strings.shooting({ done, all })}
         </p>
       </div>
-      <Button look="outline" onClick={cancel}>
+      <Button variant="outline" onClick={cancel}>
         {strings.cancel()}
       </Button>
     </div>

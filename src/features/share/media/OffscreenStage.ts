@@ -3,9 +3,9 @@ import type { Moment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { paletteOf, type Palette } from '../../../ui/timeline/spacetime/palette.ts'
-import { escaped } from '../../../ui/browser/escape-html.ts'
-import { fontsOf } from '../../../ui/browser/embedded-fonts.ts'
-import { endangeredAt } from '../../../ui/state/at-risk-writes.ts'
+import { escapeHtml } from '../../../ui/browser/escape-html.ts'
+import { getEmbeddedFontCss } from '../../../ui/browser/embedded-fonts.ts'
+import { getAtRiskWrites } from '../../../ui/state/at-risk-writes.ts'
 import { keepAnswers } from '../../../ui/stage/draw/answers.ts'
 import { FaultEffects } from '../../../ui/stage/draw/fault-effects.ts'
 import { StageRenderer } from '../../../ui/stage/draw/stage-renderer.ts'
@@ -42,7 +42,7 @@ export class OffscreenStage {
 
   /** `clock`: what movements go by; left out, the page's. */
   static async open(subject: Subject, look: Look, clock?: Clock): Promise<OffscreenStage> {
-    const fonts = await fontsOf()
+    const fonts = await getEmbeddedFontCss()
     return new OffscreenStage(subject, look, fonts, clock)
   }
 
@@ -77,7 +77,7 @@ export class OffscreenStage {
     await loadPicture(plan.protocol)
     this.drawing.draw({
       ...shownOf(run, moment, at),
-      risks: isVeiled ? new Map() : endangeredAt(run, moment),
+      risks: isVeiled ? new Map() : getAtRiskWrites(run, moment),
       picture: hasPicture(plan.protocol) ? pictureAt(run, moment, at) : undefined,
       isPlaying: !isResting,
     })
@@ -85,7 +85,7 @@ export class OffscreenStage {
     await import('../../../view-model/scene/layout/ring-layout.ts')
     const y = height - LEGEND_PX
     return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" font-family="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif">
-<title>${escaped(translate(plan.scenario.title))}</title>
+<title>${escapeHtml(translate(plan.scenario.title))}</title>
 <style>${this.fonts}</style>
 <rect width="${width}" height="${height}" fill="${palette.bg}"/>
 ${serialised(svg)}
@@ -127,7 +127,7 @@ function legendOf(run: Run, moment: Moment, { width, y, palette }: Placed): stri
   const isRtl = document.documentElement.dir === 'rtl'
   const [start, end] = isRtl ? [width - MARGIN_PX, MARGIN_PX] : [MARGIN_PX, width - MARGIN_PX]
   const words = (said: string, x: number, baseline: number, look: string) =>
-    `<text x="${x}" y="${y + baseline}" direction="${isRtl ? 'rtl' : 'ltr'}" ${look}>${escaped(said)}</text>`
+    `<text x="${x}" y="${y + baseline}" direction="${isRtl ? 'rtl' : 'ltr'}" ${look}>${escapeHtml(said)}</text>`
   const small = `font-size="${TITLE_PX}" fill="${palette.muted}"`
   const large = `font-size="${CAPTION_PX}" font-weight="600" fill="${tone === 'broken' ? palette.lost : palette.ink}"`
   return [

@@ -1,7 +1,7 @@
-import type { PictureKind } from '../../../ui/browser/download.ts'
+import type { ImageFormat } from '../../../ui/browser/download.ts'
 import { useState } from 'react'
 import { Button } from '../../../ui/components/Button.tsx'
-import { Radios } from '../../../ui/components/Select.tsx'
+import { RadioGroup } from '../../../ui/components/Select.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayer } from '../../../ui/state/usePlayer.ts'
@@ -24,23 +24,23 @@ export function Pictures() {
   return (
     <Section title={strings.asPicture()}>
       <div className="mb-2 flex flex-wrap gap-x-6">
-        <Radios<Size>
+        <RadioGroup<Size>
           label={strings.size()}
           options={[
             { id: 'wide', title: strings.wide() },
             { id: 'square', title: strings.square() },
           ]}
-          chosen={look.size}
-          onChoose={(size) => setLook({ ...look, size })}
+          value={look.size}
+          onChange={(size) => setLook({ ...look, size })}
         />
-        <Radios<Theme>
+        <RadioGroup<Theme>
           label={strings.colours()}
           options={[
             { id: 'light', title: strings.light() },
             { id: 'dark', title: strings.dark() },
           ]}
-          chosen={look.theme}
-          onChoose={(theme) => setLook({ ...look, theme })}
+          value={look.theme}
+          onChange={(theme) => setLook({ ...look, theme })}
         />
       </div>
       <ul>
@@ -66,7 +66,7 @@ export function Pictures() {
 
 interface SaveAsProps {
   readonly label: (values: { readonly format: string }) => string
-  readonly save: (kind: PictureKind) => Promise<void>
+  readonly save: (kind: ImageFormat) => Promise<void>
 }
 
 function SaveAs({ label, save }: SaveAsProps) {
@@ -75,7 +75,7 @@ function SaveAs({ label, save }: SaveAsProps) {
       {(['svg', 'png'] as const).map((kind) => (
         <Button
           key={kind}
-          look="link"
+          variant="link"
           className="text-14"
           aria-label={label({ format: kind.toUpperCase() })}
           onClick={() => void save(kind)}

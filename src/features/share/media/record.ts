@@ -3,7 +3,7 @@ import { OffscreenStage, type Subject } from './OffscreenStage.ts'
 import type { Format } from './formats.ts'
 import { shotsOf, fileName, type Look } from './frames.ts'
 import { create } from 'zustand'
-import { imageOf, saveBlob } from '../../../ui/browser/download.ts'
+import { loadSvgImage, downloadBlob } from '../../../ui/browser/download.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
 import type { Clock } from '../../../ui/stage/draw/motion.ts'
@@ -35,7 +35,7 @@ async function film({ run, isVeiled, stretch, look, format }: Order, { signal, o
       if (place > 0) clock.advance(format.everyMs)
       timeline.advanceTo(at)
       const svg = await stage.svgAt(at, timeline.momentAt(at), false)
-      context?.drawImage(await imageOf(svg), 0, 0, canvas.width, canvas.height)
+      context?.drawImage(await loadSvgImage(svg), 0, 0, canvas.width, canvas.height)
       await recorder.add()
       onShot(place + 1, shots.length)
     }
@@ -80,7 +80,7 @@ export async function shoot(order: Order): Promise<void> {
     const { run, stretch, format } = order
     const { plan } = run
     const name = fileName(plan.scenario.id, [stretch.from, stretch.to], plan, format.ending)
-    saveBlob(name, blob)
+    downloadBlob(name, blob)
     showToast({ text: strings.saved({ name }) })
   } catch (error) {
     if (mine.signal.aborted) return

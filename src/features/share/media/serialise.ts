@@ -1,4 +1,4 @@
-import { escaped } from '../../../ui/browser/escape-html.ts'
+import { escapeHtml } from '../../../ui/browser/escape-html.ts'
 
 /** A drawing of the page as SVG that stands for itself: how every element looks is written beside it. */
 
@@ -43,7 +43,7 @@ const differing = (look: Look, outer: Look): Said =>
     .filter(([name, value]) => value !== outer[name])
     .map(([name, value]) => [name, plain(value)])
 
-const tagged = (said: Said): string => said.map(([name, value]) => ` ${name}="${escaped(value)}"`).join('')
+const tagged = (said: Said): string => said.map(([name, value]) => ` ${name}="${escapeHtml(value)}"`).join('')
 
 const inside = (element: Element, look: Look): string =>
   Array.from(element.children, (child) => written(child, look)).join('')
@@ -55,7 +55,7 @@ function written(element: Element, outer: Look): string {
   const look = lookOf(style)
   if (!isGroup && !isSeen(element, style, look)) return ''
   // Of a group everything may be hidden, and yet one thing in it not.
-  const content = isGroup ? inside(element, look) : escaped(element.textContent)
+  const content = isGroup ? inside(element, look) : escapeHtml(element.textContent)
   if (isGroup && content === '') return ''
   const tag = tagged([
     ...[...element.attributes].filter(({ name }) => kept.has(name)).map(({ name, value }) => [name, value] as const),

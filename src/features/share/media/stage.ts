@@ -1,6 +1,6 @@
 import type { Player } from '../../../runtime/player/player.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
-import { savePicture, type PictureKind } from '../../../ui/browser/download.ts'
+import { downloadImage, type ImageFormat } from '../../../ui/browser/download.ts'
 import { OffscreenStage } from './OffscreenStage.ts'
 import { fileName, type Look, sizes } from './frames.ts'
 import { getDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
@@ -9,14 +9,14 @@ import { svgOf } from '../../../ui/timeline/spacetime/save.ts'
 import { legibleZoom, usual } from '../../../ui/timeline/spacetime/sizes.ts'
 
 /** The shown run at the playhead, as a file. */
-export async function saveStage(player: Player, kind: PictureKind, look: Look): Promise<void> {
+export async function saveStage(player: Player, kind: ImageFormat, look: Look): Promise<void> {
   const run = player.run()
   const { at, moment } = player.getState()
   const stage = await OffscreenStage.open({ run, isVeiled: isOutcomeHidden(player) }, look)
   try {
     const svg = await stage.svgAt(at, moment, true)
     const { plan } = run
-    await savePicture(fileName(plan.scenario.id, [at], plan, kind), svg, kind)
+    await downloadImage(fileName(plan.scenario.id, [at], plan, kind), svg, kind)
   } finally {
     stage.close()
   }
@@ -26,7 +26,7 @@ export async function saveStage(player: Player, kind: PictureKind, look: Look): 
 const WIDEST_PX = 8000
 
 /** The shown run in space and time, from its beginning as far as it was shown, as a file. */
-export async function saveSpaceTime(player: Player, kind: PictureKind, { size, theme }: Look): Promise<void> {
+export async function saveSpaceTime(player: Player, kind: ImageFormat, { size, theme }: Look): Promise<void> {
   const { timeline, plan } = player.run()
   const frontier = frontierOf(player)
   const chronicle = getDiagramModel(timeline, frontier)
@@ -51,5 +51,5 @@ export async function saveSpaceTime(player: Player, kind: PictureKind, { size, t
     firstLaneY: Math.round(pitch * 0.64),
   }
   const svg = await svgOf(player, { chronicle, sheet, cone: undefined, sizes: usual, theme })
-  await savePicture(fileName(`${plan.scenario.id}-space-time`, [frontier.at], plan, kind), svg, kind)
+  await downloadImage(fileName(`${plan.scenario.id}-space-time`, [frontier.at], plan, kind), svg, kind)
 }

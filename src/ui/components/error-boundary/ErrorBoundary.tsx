@@ -1,93 +1,93 @@
 import { Component, createContext, use, useCallback, useEffect, useRef, useState, type ReactNode } from 'react'
 import { WorkspaceContext } from '../../state/usePlayer.ts'
 import { Button } from '../Button.tsx'
-import { strings as saysKit, strings } from '../strings.ts'
-import { strings as kitSays } from './strings.ts'
+import { strings as commonStrings, strings } from '../strings.ts'
+import { strings as viewNames } from './strings.ts'
 
-/** Shows what is left to do about an error. `isByItself`: nobody has asked. */
-type TryAgain = (isByItself?: boolean) => void
+/** Renders the failed children again. `isAutomatic` is true if the user did not ask for the retry. */
+type Retry = (isAutomatic?: boolean) => void
 
-interface CatchingProps {
-  readonly renderInstead: (tryAgain: TryAgain) => ReactNode
+interface BaseErrorBoundaryProps {
+  readonly renderFallback: (retry: Retry) => ReactNode
   readonly children: ReactNode
 }
 
-/** An error in what it holds ends that alone. React writes it to the console. */
-export class Catching extends Component<CatchingProps, { readonly hasFailed: boolean }> {
+/** Renders a fallback if its children throw. React logs the error to the console. */
+export class BaseErrorBoundary extends Component<BaseErrorBoundaryProps, { readonly hasFailed: boolean }> {
   override state = { hasFailed: false }
-  private wasByItself = false
+  private wasAutomatic = false
 
   static getDerivedStateFromError = () => ({ hasFailed: true })
 
-  /** By itself only once: what fails again waits for somebody. */
-  private readonly tryAgain = (isByItself = false) => {
-    if (isByItself && this.wasByItself) return
-    this.wasByItself = isByItself
+  /** Retries automatically only once in a row; after that, only a user action retries. */
+  private readonly retry = (isAutomatic = false) => {
+    if (isAutomatic && this.wasAutomatic) return
+    this.wasAutomatic = isAutomatic
     this.setState({ hasFailed: false })
   }
 
   override render() {
-    return this.state.hasFailed ? this.props.renderInstead(this.tryAgain) : this.props.children
+    return this.state.hasFailed ? this.props.renderFallback(this.retry) : this.props.children
   }
 }
 
-interface BoundaryProps {
-  readonly view: keyof typeof kitSays
-  /** That of the view, for its place in the page. */
+interface ErrorBoundaryProps {
+  readonly view: keyof typeof viewNames
+  /** The view's own classes, so that the fallback takes the same place in the layout. */
   readonly className?: string
   readonly children: ReactNode
 }
 
-/** Around one view of the page: where it fails, it says so, and the rest works on. */
-export const ErrorBoundary = ({ view, className = '', children }: BoundaryProps) => (
-  <Catching
-    renderInstead={(tryAgain) => (
-      <Failed text={saysKit.viewFailed({ view: kitSays[view]() })} className={className} tryAgain={tryAgain} />
+/** An error boundary for one view: shows a message and a retry button while the rest of the page keeps working. */
+export const ErrorBoundary = ({ view, className = '', children }: ErrorBoundaryProps) => (
+  <BaseErrorBoundary
+    renderFallback={(retry) => (
+      <ViewError text={commonStrings.viewFailed({ view: viewNames[view]() })} className={className} retry={retry} />
     )}
   >
     {children}
-  </Catching>
+  </BaseErrorBoundary>
 )
 
-/** Closes what was opened over or beside the page, also where it failed. */
+/** Provides the function that closes the enclosing drawer or dialog, for use by the error fallback. */
 export const CloseContext = createContext<(() => void) | null>(null)
 
-interface FailedProps {
+interface ViewErrorProps {
   readonly text: string
   readonly className: string
-  readonly tryAgain: TryAgain
+  readonly retry: Retry
 }
 
-/** Another moment, or other work, may well be shown. */
-function Failed({ text, className, tryAgain }: FailedProps) {
-  const work = use(WorkspaceContext)
+/** Fallback for a failed view. Retries when the playhead or workspace changes, since the error may not recur. */
+function ViewError({ text, className, retry }: ViewErrorProps) {
+  const workspace = use(WorkspaceContext)
   const close = use(CloseContext)
-  const failed = useRef(work)
+  const failedWorkspace = useRef(workspace)
   useEffect(() => {
-    if (work !== failed.current) tryAgain()
-    const stops = [work?.player.subscribe(() => tryAgain()), work?.player.onFrame(() => tryAgain(true))]
-    return () => stops.forEach((stop) => stop?.())
-  }, [work, tryAgain])
+    if (workspace !== failedWorkspace.current) retry()
+    const unsubscribes = [workspace?.player.subscribe(() => retry()), workspace?.player.onFrame(() => retry(true))]
+    return () => unsubscribes.forEach((unsubscribe) => unsubscribe?.())
+  }, [workspace, retry])
   return (
     <div
       role="alert"
       className={`flex flex-wrap content-center items-center justify-center gap-x-4 gap-y-1 bg-bg px-4 py-2 text-ink ${className}`}
     >
       <p className="max-w-160 text-14">{text}</p>
-      <Button look="outline" className="text-14" onClick={() => tryAgain()}>
-        {saysKit.tryAgain()}
+      <Button variant="outline" className="text-14" onClick={() => retry()}>
+        {commonStrings.tryAgain()}
       </Button>
       {close && (
         <Button className="text-14" onClick={close}>
-          {saysKit.closeIt()}
+          {commonStrings.closeView()}
         </Button>
       )}
     </div>
   )
 }
 
-/** For what React does not run, as the frames of a drawing: hands an error to the boundary around. */
-export function useFailing(): (error: unknown) => void {
+/** Returns a function that rethrows an error from outside React, such as an animation frame, in the nearest boundary. */
+export function useThrowToBoundary(): (error: unknown) => void {
   const [, set] = useState(null)
   return useCallback(
     (error) =>
@@ -98,26 +98,26 @@ export function useFailing(): (error: unknown) => void {
   )
 }
 
-/** In place of the whole page, where nothing else is left of it. `onAfresh` forgets what this tab would go on with. */
-export function Fallen({ onAfresh }: { onAfresh: () => void }) {
-  // The picture that is seen until the page is ready would be all that is seen.
+/** Replaces the whole page after an uncaught render error. `onReset` clears the work that this tab would resume. */
+export function FatalErrorPage({ onReset }: { onReset: () => void }) {
+  // Remove the prerendered page, which would hide this message.
   useEffect(() => document.getElementById('opening')?.remove(), [])
   return (
     <main role="alert" className="m-auto grid max-w-160 gap-4 p-6">
       <h1 className="text-24 font-bold">{strings.pageFailed()}</h1>
       <p>{strings.pageFailedHint()}</p>
       <div className="flex flex-wrap gap-2">
-        <Button look="filled" onClick={() => location.reload()}>
-          {strings.loadAgain()}
+        <Button variant="filled" onClick={() => location.reload()}>
+          {strings.reload()}
         </Button>
         <Button
-          look="outline"
+          variant="outline"
           onClick={() => {
-            onAfresh()
+            onReset()
             location.assign(location.pathname)
           }}
         >
-          {strings.beginAfresh()}
+          {strings.startOver()}
         </Button>
       </div>
     </main>

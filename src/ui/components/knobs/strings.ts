@@ -5,5 +5,5 @@ export const strings = defineStrings('knobs', {
   rules: 'Safety rules',
   atMost: '{knob}, at most',
   ruleOff: '{rule}: off',
-  without: 'Without it: {why}',
+  withoutRule: 'Without it: {why}',
 })

@@ -16,7 +16,7 @@ import type { LayoutNode } from '../../../view-model/scene/layout/stage-columns.
 import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { splitStageForOverlay } from '../../../view-model/scene/overlay-layout.ts'
 import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
-import { expectPart } from '../../browser/prerender-handoff.ts'
+import { markPagePartLoading } from '../../browser/prerender-handoff.ts'
 import { isNamedInside } from './bodies.ts'
 import type { PartitionLayer } from './partition.ts'
 import { partOf, type Motion } from './motion.ts'
@@ -125,7 +125,7 @@ export class Arrangement {
     if (!usesRingLayout(nodes)) return layOutSmallCluster
     if (this.ring) return this.ring
     const load = async () => {
-      const isThere = expectPart()
+      const isThere = markPagePartLoading()
       const { layOutLargeCluster: ringLayoutOf } = await import('../../../view-model/scene/layout/ring-layout.ts')
       this.ring = ringLayoutOf
       this.onLoad()

@@ -157,7 +157,7 @@ function shapesOf({ lines }: Callout, px: number, stageWidth: number): readonly 
   const most = stageWidth - inset(px) - 2 * px
   const widths = new Set(WIDTHS.map((width) => Math.min(width * px, most)))
   return [...widths].map((width) => {
-    const shaped = lines.flatMap(({ text, isRight }) =>
+    const shaped = lines.flatMap(({ text, isCorrect: isRight }) =>
       wrapped(text, (line) => textWidth(line, px) <= width, MOST_LINES).map((line, i) => ({
         text: fitted(line, px, width),
         sign: i > 0 ? undefined : isRight ? ('tick' as const) : ('cross' as const),

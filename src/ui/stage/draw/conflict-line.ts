@@ -12,7 +12,7 @@ import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
 import { ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
-import { lookTogether } from '../../state/throttled-subscribe.ts'
+import { subscribeThrottled } from '../../state/throttled-subscribe.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import type { StageRenderer } from './stage-renderer.ts'
 import { partOf, type Motion } from './motion.ts'
@@ -79,7 +79,7 @@ export function joinClash(drawing: StageRenderer, player: Player, fadesRest = tr
   drawing.bring((_, layout, ink) => thread.draw(layout, ink))
   look()
   const stops = [
-    lookTogether(player, look),
+    subscribeThrottled(player, look),
     // A new beat of the story does not wait.
     player.onFrame(() => {
       if (beatNow() !== last) look()

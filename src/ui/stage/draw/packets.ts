@@ -196,7 +196,7 @@ export class PacketDrawing {
   }
 
   private dress({ model: look, halfSize: half, labelOffset: beside }: LabeledPacket, sizes: StageSizes): void {
-    if (look.key !== this.look?.key) standsFor(this.group.node, { kind: 'message', birth: look.messageId })
+    if (look.key !== this.look?.key) standsFor(this.group.node, { kind: 'message', messageId: look.messageId })
     this.look = look
     this.sizes = sizes
     const [width, height] = [half.x * 2, half.y * 2]

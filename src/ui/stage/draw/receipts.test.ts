@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { endangeredAt } from '../../state/at-risk-writes.ts'
+import { getAtRiskWrites } from '../../state/at-risk-writes.ts'
 import { protocol } from '../../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../../content/scenarios/e3-write-concern.ts'
 import { Run } from '../../../runtime/run.ts'
@@ -10,7 +10,7 @@ const receiptsAt = (ms: number) => {
   run.timeline.advanceTo(ms * 1000)
   const moment = run.timeline.momentAt(ms * 1000)
   const { operations } = run.timeline.worldAt(moment)
-  return buildReceipts(operations, endangeredAt(run, moment), run.timeline.trace, run.plan)
+  return buildReceipts(operations, getAtRiskWrites(run, moment), run.timeline.trace, run.plan)
 }
 
 test('a client holds what it was told OK and cannot rely on, and by whom; what is lost is torn', () => {

@@ -1,5 +1,5 @@
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { breakingOf, type GestureHandlers } from '../input/gestures.ts'
 import { listenToKeys } from '../input/keyboard.ts'
@@ -19,8 +19,8 @@ export function touchesOn(
   play: (...lines: readonly UntimedIntervention[]) => void,
 ): () => void {
   const breaking = breakingOf(player, play)
-  const strike = (target: Target | null): void => (target ? breaking.strike(target) : undefined)
-  const isDown = (target: Target | null): boolean =>
+  const strike = (target: StageTarget | null): void => (target ? breaking.strike(target) : undefined)
+  const isDown = (target: StageTarget | null): boolean =>
     target?.kind === 'node' && player.world().nodes.some(({ state: now }) => now.id === target.id && now.up === 'down')
   const grammar: GestureHandlers = {
     ...breaking,

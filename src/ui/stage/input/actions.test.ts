@@ -10,7 +10,7 @@ import { scenario as e11 } from '../../../content/scenarios/e11-locks-and-fencin
 import { scenario as e3 } from '../../../content/scenarios/e3-write-concern.ts'
 import { scenario as f3 } from '../../../content/scenarios/f3-raft-commit-rule.ts'
 import { actionsFor } from './actions.ts'
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 import { fill, type Action } from './actions/action.ts'
 import { toggleLine } from './intervention-builders.ts'
 
@@ -22,16 +22,16 @@ function momentOf(run: Run, atMs: number): { readonly moment: Moment; readonly w
   return { moment, world: run.timeline.worldAt(moment) }
 }
 
-function targetsIn(world: World): readonly Target[] {
+function targetsIn(world: World): readonly StageTarget[] {
   const ids = world.nodes.map(({ state: now }) => now.id)
   return [
-    ...ids.map((id): Target => ({ kind: 'node', id })),
-    ...world.inFlight.map(({ messageId: birth }): Target => ({ kind: 'message', birth })),
-    ...ids.slice(1).map((to): Target => ({ kind: 'link', from: ids[0] ?? '', to })),
+    ...ids.map((id): StageTarget => ({ kind: 'node', id })),
+    ...world.inFlight.map(({ messageId: birth }): StageTarget => ({ kind: 'message', messageId: birth })),
+    ...ids.slice(1).map((to): StageTarget => ({ kind: 'link', from: ids[0] ?? '', to })),
   ]
 }
 
-const actionsOf = (run: Run, atMs: number, target: Target): readonly Action[] =>
+const actionsOf = (run: Run, atMs: number, target: StageTarget): readonly Action[] =>
   actionsFor(target, momentOf(run, atMs).world, run.plan)
 
 const ids = (actions: readonly Action[]) => actions.map(({ id }) => id)
@@ -70,7 +70,7 @@ test('every kind of fault is in the menu of something', () => {
 
 describe('what is offered follows the state', () => {
   const [run] = runs as [Run, Run]
-  const n1: Target = { kind: 'node', id: 'n1' }
+  const n1: StageTarget = { kind: 'node', id: 'n1' }
   const after = (line: object): Run =>
     run.intervene(momentOf(run, 1000).moment, { atMs: 1000, ...line } as Intervention)
 
@@ -90,7 +90,7 @@ describe('what is offered follows the state', () => {
   })
 
   test('a client has its requests, and can stand still and go on', () => {
-    const ana: Target = { kind: 'node', id: 'c1' }
+    const ana: StageTarget = { kind: 'node', id: 'c1' }
     const others = (actions: readonly Action[]) => ids(actions).filter((id) => !id.startsWith('op-'))
     expect(others(actionsOf(run, 1000, ana))).toEqual(['pause'])
     expect(others(actionsOf(after({ do: 'pause', node: 'c1' }), 1000, ana))).toEqual(['resume'])
@@ -124,7 +124,7 @@ describe('what is offered follows the state', () => {
     const birth = { from, to, type: 'ship', sentAt: 990_000, k: 0, copy: 0 }
     const flights = [{ messageId: birth, message: { type: 'ship' }, arrivesAt: 1_010_000, sendId: 0 }]
     const offered = (more: Partial<World>) =>
-      ids(actionsFor({ kind: 'message', birth }, { ...world, inFlight: flights, ...more }, run.plan))
+      ids(actionsFor({ kind: 'message', messageId: birth }, { ...world, inFlight: flights, ...more }, run.plan))
     expect(offered({})).toEqual(['drop', 'release', 'hold', 'duplicate'])
     expect(offered({ sides: [[from], [to]] })).toEqual(['drop'])
     expect(offered({ links: [{ from, to, cut: true, lossPct: 0, slowUs: 0, since: 0 }] })).toEqual(['drop'])
@@ -132,7 +132,7 @@ describe('what is offered follows the state', () => {
 
   test('a message that is gone offers nothing', () => {
     const birth = { from: 'n1', to: 'n2', type: 'nothing', sentAt: 1, k: 0, copy: 0 }
-    expect(actionsOf(run, 1000, { kind: 'message', birth })).toEqual([])
+    expect(actionsOf(run, 1000, { kind: 'message', messageId: birth })).toEqual([])
   })
 })
 

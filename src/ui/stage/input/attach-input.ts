@@ -1,7 +1,7 @@
 import type { Player } from '../../../runtime/player/player.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { intervene } from '../../state/intervene.ts'
-import { inspect } from '../../state/reveal.ts'
+import { inspectNode } from '../../state/inspector-actions.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { deactivateTool, applyActiveTool } from '../tools/active-tool.ts'
 import { breakingOf, type GestureHandlers } from './gestures.ts'
@@ -28,9 +28,9 @@ function grammarOf(player: Player): GestureHandlers {
   return {
     ...breaking,
     openMenu: (target, client) => useUi.getState().openMenu(target, client),
-    select: (target) => (target?.kind === 'node' ? inspect(target.id) : useUi.getState().select(target)),
+    select: (target) => (target?.kind === 'node' ? inspectNode(target.id) : useUi.getState().select(target)),
     use: (target, client) => applyActiveTool(player, target, client),
-    isForgiving: () => useUi.getState().welcome === 'stage',
+    isForgiving: () => useUi.getState().onboardingStep === 'stage',
     held: () => useUi.getState().tool,
     cutAll(stroke) {
       breaking.cutAll(stroke)

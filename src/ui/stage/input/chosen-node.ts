@@ -1,8 +1,8 @@
 import { useUi } from '../../state/ui-store.ts'
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 import { thingOf } from './hit-test.ts'
 
-type Node = Extract<Target, { kind: 'node' }>
+type Node = Extract<StageTarget, { kind: 'node' }>
 
 /** The focused node, else the selected one. */
 export function chosenNode(): Node | undefined {

@@ -9,7 +9,7 @@ import type { MessageId } from '../../../core/engine/trace.ts'
 import type { World } from '../../../core/engine/world.ts'
 import { replaySolution } from '../../../runtime/exercise-grading/grade.ts'
 import { Run } from '../../../runtime/run.ts'
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 
 /**
  * Every goal of the library can be reached with what is on the screen: each solution is played as a learner would, who has the told
@@ -63,7 +63,7 @@ const sidesOf = ({ sides }: { readonly sides: readonly (readonly string[])[] }, 
 }
 
 /** The act as the menus of these targets give it. */
-function offered(run: Run, line: Intervention, targets: readonly Target[]): Intervention | undefined {
+function offered(run: Run, line: Intervention, targets: readonly StageTarget[]): Intervention | undefined {
   const { world } = worldOf(run, line.atMs)
   for (const target of targets) {
     for (const action of actionsFor(target, world, run.plan)) {
@@ -114,7 +114,8 @@ function actsFor(run: Run, line: Intervention): readonly Intervention[] {
       if (!birth) return []
       const atMs = birth.sentAt / 1000
       const { world: then } = worldOf(run, atMs)
-      const of = (kind: string) => actionsFor({ kind: 'message', birth }, then, plan).find(({ id }) => id === kind)
+      const of = (kind: string) =>
+        actionsFor({ kind: 'message', messageId: birth }, then, plan).find(({ id }) => id === kind)
       const act = of(line.do)
       if (!act) return []
       const first = { ...fill(act, answersFor(act, line)), atMs } as Intervention
@@ -122,8 +123,8 @@ function actsFor(run: Run, line: Intervention): readonly Intervention[] {
       return [first, { ...act.line, do: 'release', atMs: atMs + line.forMs } as Intervention]
     }
     default: {
-      const targets: readonly Target[] = [
-        ...ids.map((id): Target => ({ kind: 'node', id })),
+      const targets: readonly StageTarget[] = [
+        ...ids.map((id): StageTarget => ({ kind: 'node', id })),
         ...('from' in line && 'to' in line ? [{ kind: 'link', from: line.from, to: line.to } as const] : []),
       ]
       const act = offered(run, line, targets)

@@ -1,7 +1,7 @@
 import { lerpPoint, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import { messageIdToKey } from '../../../view-model/scene/packet-model.ts'
 import type { Selection } from '../../state/ui-store.ts'
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 import type { Arrangement } from '../draw/arrangement.ts'
 import { placeOfHandle } from '../draw/details.ts'
 import type { Handle } from './menu-button.ts'
@@ -23,9 +23,9 @@ export class Pointing {
   private readonly things: Things
   private readonly handle: Handle
   private readonly arrangement: Arrangement
-  private hovered: Target | undefined
-  private focused: Target | undefined
-  private selected: Target | undefined
+  private hovered: StageTarget | undefined
+  private focused: StageTarget | undefined
+  private selected: StageTarget | undefined
   private tabStop: SVGElement | undefined
 
   constructor(things: Things, handle: Handle, arrangement: Arrangement) {
@@ -35,12 +35,12 @@ export class Pointing {
   }
 
   /** Beside what the pointer is over, else what has the focus, else what is selected. */
-  hover(target: Target | undefined): void {
+  hover(target: StageTarget | undefined): void {
     this.hovered = target
     this.tell()
   }
 
-  focus(target: Target | undefined): void {
+  focus(target: StageTarget | undefined): void {
     this.focused = target
     this.tell()
   }
@@ -48,7 +48,7 @@ export class Pointing {
   select(selection: Selection | null): void {
     this.things.nodes.choose(selection?.kind === 'op' ? selection.id : undefined)
     const target = selection === null || selection.kind === 'op' ? undefined : selection
-    const element = (one: Target | undefined): SVGElement | undefined =>
+    const element = (one: StageTarget | undefined): SVGElement | undefined =>
       one?.kind === 'node' ? this.elementOf(one) : undefined
     element(this.selected)?.removeAttribute('data-selected')
     element(target)?.setAttribute('data-selected', 'true')
@@ -90,7 +90,7 @@ export class Pointing {
     this.handle.show(target, this.nameOf(target) ?? '', place.x, place.y)
   }
 
-  private placeOfHandle(target: Target): Point | undefined {
+  private placeOfHandle(target: StageTarget): Point | undefined {
     const { layout, places } = this.arrangement
     if (!layout) return undefined
     switch (target.kind) {
@@ -102,7 +102,7 @@ export class Pointing {
         return place && { x: place.x + away, y: place.y + away }
       }
       case 'message': {
-        const packet = this.things.packets.get(messageIdToKey(target.birth))
+        const packet = this.things.packets.get(messageIdToKey(target.messageId))
         if (!packet?.look) return undefined
         return { x: packet.place.x + packet.shape.width / 2 + 18, y: packet.place.y }
       }
@@ -116,13 +116,13 @@ export class Pointing {
     }
   }
 
-  private nameOf(target: Target): string | undefined {
+  private nameOf(target: StageTarget): string | undefined {
     const { nodes, packets, links } = this.things
     switch (target.kind) {
       case 'node':
         return nodes.nameOf(target.id)
       case 'message':
-        return packets.get(messageIdToKey(target.birth))?.look?.name
+        return packets.get(messageIdToKey(target.messageId))?.look?.name
       case 'link':
         return links.get(target.from, target.to)?.look.name
       case 'region':
@@ -130,13 +130,13 @@ export class Pointing {
     }
   }
 
-  elementOf(target: Target): SVGElement | undefined {
+  elementOf(target: StageTarget): SVGElement | undefined {
     const { nodes, packets, links } = this.things
     switch (target.kind) {
       case 'node':
         return nodes.elementOf(target.id)
       case 'message':
-        return packets.get(messageIdToKey(target.birth))?.element
+        return packets.get(messageIdToKey(target.messageId))?.element
       case 'link':
         return links.get(target.from, target.to)?.element
     }

@@ -1,16 +1,16 @@
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 
 /** What each element of the drawing stands for. Elements of a pool stand for one thing after another. */
-const things = new WeakMap<Element, Target>()
+const things = new WeakMap<Element, StageTarget>()
 
-export function standsFor(element: Element, target: Target): void {
+export function standsFor(element: Element, target: StageTarget): void {
   things.set(element, target)
 }
 
 /** The thing that was pointed at, and the element that stands for it. */
 export function thingAt(
   target: EventTarget | null,
-): { readonly element: SVGElement; readonly target: Target } | undefined {
+): { readonly element: SVGElement; readonly target: StageTarget } | undefined {
   for (let element = target instanceof Element ? target : null; element; element = element.parentElement) {
     const thing = things.get(element)
     if (thing) return { element: element as SVGElement, target: thing }
@@ -18,4 +18,4 @@ export function thingAt(
   return undefined
 }
 
-export const thingOf = (element: Element): Target | undefined => things.get(element)
+export const thingOf = (element: Element): StageTarget | undefined => things.get(element)

@@ -1,4 +1,4 @@
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 import { SvgNode } from '../draw/svg-node.ts'
 import { dots } from '../draw/glyphs.ts'
 import { standsFor } from './hit-test.ts'
@@ -11,7 +11,7 @@ export const HANDLE = 30
 export class Handle {
   private readonly group: SvgNode<'g'>
   private readonly titled: (thing: string) => string
-  private target: Target | undefined
+  private target: StageTarget | undefined
 
   /** The board of the editor has another one, with a sign and words of its own. */
   constructor(layer: SvgNode, sign = dots, titled = (thing: string) => strings.menuOf({ thing })) {
@@ -27,7 +27,7 @@ export class Handle {
     return target instanceof Node && this.group.node.contains(target)
   }
 
-  show(target: Target, name: string, x: number, y: number): void {
+  show(target: StageTarget, name: string, x: number, y: number): void {
     if (target !== this.target) {
       this.target = target
       standsFor(this.group.node, target)

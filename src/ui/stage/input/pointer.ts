@@ -1,5 +1,5 @@
 import { intersectSegments, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 import type { SvgNode } from '../draw/svg-node.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import type { GestureHandlers } from './gestures.ts'
@@ -20,7 +20,7 @@ const LINGER_MS = 500
 
 interface Press {
   readonly id: number
-  readonly target: Target | undefined
+  readonly target: StageTarget | undefined
   readonly from: Point
   stroke: Stroke | undefined
   /** Where it was last, and how fast it went there, in pixels a millisecond. */
@@ -41,7 +41,7 @@ export function listenToPointers(svg: SVGSVGElement, drawing: StageRenderer, gra
   const end = (): void => {
     clearTimeout(longPress)
     strain.end()
-    if (press?.target?.kind === 'message') drawing.leads(press.target.birth, undefined)
+    if (press?.target?.kind === 'message') drawing.leads(press.target.messageId, undefined)
     press?.stroke?.clear()
     press = undefined
   }
@@ -87,7 +87,7 @@ export function listenToPointers(svg: SVGSVGElement, drawing: StageRenderer, gra
     clearTimeout(longPress)
     strain.end()
     if (press.target?.kind === 'message' && !canCut)
-      drawing.leads(press.target.birth, { x: event.clientX - press.from.x, y: event.clientY - press.from.y })
+      drawing.leads(press.target.messageId, { x: event.clientX - press.from.x, y: event.clientY - press.from.y })
     if (!canCut) return
     if (!press.stroke) {
       // What was drawn before the page was ready is replayed, and its finger is gone.
@@ -110,7 +110,7 @@ export function listenToPointers(svg: SVGSVGElement, drawing: StageRenderer, gra
     else if (target.kind === 'region' || drawing.pointing.isOnHandle(event.target)) grammar.openMenu(target, client)
     else if (!isClick) {
       if (target.kind !== 'message') return
-      drawing.throws(target.birth, { x: client.x - from.x, y: client.y - from.y }, speed)
+      drawing.throws(target.messageId, { x: client.x - from.x, y: client.y - from.y }, speed)
       grammar.strike(target)
     } else if (target.kind !== 'node') grammar.strike(target)
     else grammar.select(target)

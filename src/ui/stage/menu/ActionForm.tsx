@@ -1,6 +1,6 @@
 import { useId, useState } from 'react'
 import { Button } from '../../components/Button.tsx'
-import { Tick } from '../../components/Select.tsx'
+import { Checkbox } from '../../components/Select.tsx'
 import { CheckboxGroup } from '../../components/CheckboxGroup.tsx'
 import { answerTo, choicesLeft, type Answer, type Answers, type FieldSpec } from '../input/actions/action.ts'
 import { strings } from './strings.ts'
@@ -36,7 +36,7 @@ export function ActionForm({ title, fields, onDone, onCancel }: ActionFormProps)
       ))}
       <div className="flex flex-wrap justify-end gap-2">
         <Button onClick={onCancel}>{strings.back()}</Button>
-        <Button type="submit" look="filled">
+        <Button type="submit" variant="filled">
           {title.replace(/…$/, '')}
         </Button>
       </div>
@@ -56,18 +56,18 @@ function Field({ field, answers, onAnswer }: FieldProps) {
   const box = 'min-h-11 w-full rounded-cell border-[1.5px] border-border bg-bg px-3'
   if (field.kind === 'toggle') {
     return (
-      <Tick isOn={answer === true} onTick={onAnswer}>
+      <Checkbox checked={answer === true} onChange={onAnswer}>
         {field.label}
-      </Tick>
+      </Checkbox>
     )
   }
   if (field.kind === 'several') {
     return (
       <CheckboxGroup
         label={field.label}
-        choices={field.choices}
-        chosen={Array.isArray(answer) ? answer : field.value}
-        onChosen={onAnswer}
+        options={field.choices}
+        selected={Array.isArray(answer) ? answer : field.value}
+        onChange={onAnswer}
       />
     )
   }

@@ -1,7 +1,7 @@
 import { useState, useLayoutEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
 import { useDismiss } from '../../hooks/useDismiss.ts'
 import { useReturnFocus } from '../../hooks/useReturnFocus.ts'
-import type { Anchor } from '../../state/ui-store.ts'
+import type { MenuAnchor } from '../../state/ui-store.ts'
 import type { Answers, FieldSpec } from '../input/actions/action.ts'
 import { ActionForm } from './ActionForm.tsx'
 import { strings } from './strings.ts'
@@ -21,7 +21,7 @@ export interface Entry {
 }
 
 interface EntryMenuProps {
-  readonly anchor: Anchor
+  readonly anchor: MenuAnchor
   readonly title: string
   readonly entries: readonly Entry[]
   /** The entry whose form is asked for at once. */
@@ -87,7 +87,7 @@ function moveFocus(event: KeyboardEvent<HTMLUListElement>): void {
 }
 
 interface SheetProps {
-  readonly anchor: Anchor
+  readonly anchor: MenuAnchor
   readonly title: string
   readonly onClose: () => void
   readonly children: ReactNode

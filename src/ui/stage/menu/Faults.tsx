@@ -2,15 +2,15 @@ import { useState } from 'react'
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { intervene } from '../../state/intervene.ts'
 import { Button } from '../../components/Button.tsx'
-import { Panel } from '../../components/Panel.tsx'
+import { DrawerPanel } from '../../components/DrawerPanel.tsx'
 import { Section } from '../../components/Section.tsx'
 import { CheckboxGroup } from '../../components/CheckboxGroup.tsx'
 import { ActionForm } from './ActionForm.tsx'
 import { actionsFor } from '../input/actions.ts'
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 import { fill, type Action, type Answers } from '../input/actions/action.ts'
 import { useUi } from '../../state/ui-store.ts'
-import { usePlayer, useView } from '../../state/usePlayer.ts'
+import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
 import { strings } from './strings.ts'
 
@@ -19,15 +19,15 @@ export function Faults() {
   const openDrawer = useUi((ui) => ui.openDrawer)
   const player = usePlayer()
   const { plan } = player.run()
-  const nodes = useView(() =>
+  const nodes = usePlayerSelector(() =>
     player.world().nodes.map(({ state: now, client }) => ({ id: now.id, name: getNodeName(plan, now.id), client })),
   )
   return (
-    <Panel title={strings.faults()} onClose={() => openDrawer(null)}>
+    <DrawerPanel title={strings.faults()} onClose={() => openDrawer(null)}>
       <Partition nodes={nodes} />
       <NodeFaults nodes={nodes} />
       <LinkFaults nodes={nodes} />
-    </Panel>
+    </DrawerPanel>
   )
 }
 
@@ -57,19 +57,19 @@ function Partition({ nodes }: { nodes: readonly Named[] }) {
         <CheckboxGroup
           label={strings.sideA()}
           isLabelHidden
-          choices={nodes.map(({ id, name }) => ({ value: id, label: name }))}
-          chosen={sideA}
-          onChosen={setSideA}
+          options={nodes.map(({ id, name }) => ({ value: id, label: name }))}
+          selected={sideA}
+          onChange={setSideA}
         />
         <div className="mt-2 flex flex-wrap gap-2">
-          <Button type="submit" look="filled" disabled={sideA.length === 0 || sideB.length === 0}>
+          <Button type="submit" variant="filled" disabled={sideA.length === 0 || sideB.length === 0}>
             {strings.apply()}
           </Button>
-          <Button look="outline" onClick={() => play({ do: 'heal' })}>
+          <Button variant="outline" onClick={() => play({ do: 'heal' })}>
             {strings.heal()}
           </Button>
         </div>
-        <Button look="link" className="mt-1 text-14" onClick={() => play({ do: 'heal', all: true })}>
+        <Button variant="link" className="mt-1 text-14" onClick={() => play({ do: 'heal', all: true })}>
           {strings.healAll()}
         </Button>
       </form>
@@ -128,11 +128,11 @@ function NodeChoice({ label, nodes, value, onChange }: NodeChoiceProps) {
 }
 
 /** What the menu on the stage offers, as a list. */
-function ActionList({ target }: { target: Target }) {
+function ActionList({ target }: { target: StageTarget }) {
   const player = usePlayer()
   const play = usePlay()
   const [asked, setAsked] = useState<Action | null>(null)
-  const actions = useView(() => actionsFor(target, player.world(), player.run().plan))
+  const actions = usePlayerSelector(() => actionsFor(target, player.world(), player.run().plan))
   const carryOut = (action: Action, answers: Answers) => {
     setAsked(null)
     play(fill(action, answers))

@@ -2,10 +2,10 @@ import type { Plan } from '../../../core/engine/plan.ts'
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { intervene } from '../../state/intervene.ts'
 import { actionsFor } from '../input/actions.ts'
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 import { fill, type Answers } from '../input/actions/action.ts'
 import { useUi } from '../../state/ui-store.ts'
-import { usePlayer, useView } from '../../state/usePlayer.ts'
+import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import { EntryMenu } from './EntryMenu.tsx'
 
 /** The one menu of whatever was pointed at: beside the pointer, or a sheet from below on a phone. */
@@ -18,7 +18,7 @@ function OpenMenu({ target, anchor, action: wanted }: NonNullable<ReturnType<typ
   const player = usePlayer()
   const close = useUi((ui) => ui.closeMenu)
   const { plan } = player.run()
-  const actions = useView(() => actionsFor(target, player.world(), plan))
+  const actions = usePlayerSelector(() => actionsFor(target, player.world(), plan))
   const entries = actions.map((action) => ({
     ...action,
     go: (answers: Answers) => intervene(player, fill(action, answers)),
@@ -26,7 +26,7 @@ function OpenMenu({ target, anchor, action: wanted }: NonNullable<ReturnType<typ
   return <EntryMenu anchor={anchor} title={titleOf(target, plan)} entries={entries} wanted={wanted} onClose={close} />
 }
 
-function titleOf(target: Target, plan: Plan): string {
+function titleOf(target: StageTarget, plan: Plan): string {
   const name = (id: string) => getNodeName(plan, id)
   switch (target.kind) {
     case 'node':
@@ -36,6 +36,6 @@ function titleOf(target: Target, plan: Plan): string {
     case 'region':
       return target.name
     case 'message':
-      return `${target.birth.type}, ${name(target.birth.from)} → ${name(target.birth.to)}`
+      return `${target.messageId.type}, ${name(target.messageId.from)} → ${name(target.messageId.to)}`
   }
 }

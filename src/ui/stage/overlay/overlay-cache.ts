@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import type { Visual } from '../../../core/engine/visuals.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { expectPart } from '../../browser/prerender-handoff.ts'
+import { markPagePartLoading } from '../../browser/prerender-handoff.ts'
 import { hasPicture, loadPicture, pictureAt } from './registry.ts'
 
 /** A picture of a whole year takes longer than a frame has; while playing it is made this often. */
@@ -36,7 +36,7 @@ export class OverlayCache {
 
   private async load(protocol: Protocol): Promise<void> {
     this.protocol = protocol
-    const isThere = expectPart()
+    const isThere = markPagePartLoading()
     await loadPicture(protocol)
     this.lookedAt = -Infinity
     this.onLoad()

@@ -1,10 +1,10 @@
 import { useState, type KeyboardEvent } from 'react'
-import { arrowStep } from '../../browser/arrow-keys.ts'
+import { getArrowKeyStep } from '../../browser/arrow-keys.ts'
 import { Icon } from '../../components/Icon.tsx'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { intervene } from '../../state/intervene.ts'
-import { usePlayer, useView } from '../../state/usePlayer.ts'
+import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import { deactivateTool, activateTool } from './active-tool.ts'
 import { keyOf, tools } from './tool.ts'
 import { strings } from './strings.ts'
@@ -16,7 +16,7 @@ export function Toolbar() {
   const held = useUi((ui) => ui.tool)
   const openDrawer = useUi((ui) => ui.openDrawer)
   const isColumn = useMediaQuery('(min-width: 1000px)')
-  const isCut = useView(() => {
+  const isCut = usePlayerSelector(() => {
     const { sides, links } = player.world()
     return sides.length > 0 || links.some(({ cut }) => cut)
   })
@@ -24,7 +24,7 @@ export function Toolbar() {
   // One stop for Tab, where the focus was last; arrows move within.
   const [stop, setStop] = useState(0)
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    const by = arrowStep(event, isColumn)
+    const by = getArrowKeyStep(event, isColumn)
     if (by === undefined) return
     event.preventDefault()
     const buttons = event.currentTarget.querySelectorAll('button')

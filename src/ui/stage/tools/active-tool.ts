@@ -1,16 +1,16 @@
 import type { Player } from '../../../runtime/player/player.ts'
 import { intervene } from '../../state/intervene.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { interventionForTool, fits, formOf, meantBy, standStill } from './tool.ts'
-import type { Tool } from '../../state/target.ts'
+import type { FaultTool } from '../../state/stage-target.ts'
 
 /** The run went on when the tool was taken, and does so again afterwards. */
 let wasPlaying = false
 
 /** Into the hand, or back where it is there already. */
-export function activateTool(player: Player, tool: Tool): void {
+export function activateTool(player: Player, tool: FaultTool): void {
   const { tool: held } = useUi.getState()
   if (held === tool) return deactivateTool(player)
   if (!held) wasPlaying = player.getState().status === 'playing'
@@ -26,7 +26,7 @@ export function deactivateTool(player: Player): void {
 }
 
 /** Uses what is in the hand. Whether there was anything: what it does not fit is left alone. */
-export function applyActiveTool(player: Player, pointed: Target | undefined, client: Point): boolean {
+export function applyActiveTool(player: Player, pointed: StageTarget | undefined, client: Point): boolean {
   const { tool, openMenu } = useUi.getState()
   if (!tool) return false
   const target = pointed && meantBy(tool, pointed)

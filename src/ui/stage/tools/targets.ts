@@ -1,5 +1,5 @@
 import type { Player } from '../../../runtime/player/player.ts'
-import type { Target } from '../../state/target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 import { SvgNode } from '../draw/svg-node.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { thingOf } from '../input/hit-test.ts'
@@ -27,14 +27,14 @@ export function markTargets(svg: SVGSVGElement, drawing: StageRenderer, player: 
       : drawing.pointing
           .groups()
           .flat()
-          .flatMap((element): readonly [SVGElement, Target][] => {
+          .flatMap((element): readonly [SVGElement, StageTarget][] => {
             const target = thingOf(element)
             return target && fits(tool, target, world, player.run().plan) ? [[element, target]] : []
           })
     marked = found.map(([element]) => element)
     for (const element of marked) element.setAttribute('data-target', 'true')
     numbers = marked.slice(0, MOST).map((element, place) => numberOn(element, place + 1, svg))
-    useUi.setState({ reach: found.map(([, target]) => target) })
+    useUi.setState({ toolTargets: found.map(([, target]) => target) })
   }
 
   // After each drawing: what the world has and what is drawn part while a crack runs through the stage. And the tool may have brought

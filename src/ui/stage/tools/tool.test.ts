@@ -8,23 +8,23 @@ import { createPlayer } from '../../../runtime/player/player.ts'
 import type { InFlightMessage } from '../../../core/engine/world.ts'
 import { dropLine } from '../input/intervention-builders.ts'
 import { interventionForTool, fits, formOf, meantBy, standStill } from './tool.ts'
-import type { Tool } from '../../state/target.ts'
-import type { Target } from '../../state/target.ts'
+import type { FaultTool } from '../../state/stage-target.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
 
 const run = Run.create(scenario, protocol)
 const worldAt = (ms: number) => {
   run.timeline.advanceTo(ms * 1000)
   return run.timeline.worldAt(run.timeline.momentAt(ms * 1000))
 }
-const s2: Target = { kind: 'node', id: 'n2' }
-const ana: Target = { kind: 'node', id: 'c1' }
-const wire: Target = { kind: 'link', from: 'n1', to: 'n2' }
+const s2: StageTarget = { kind: 'node', id: 'n2' }
+const ana: StageTarget = { kind: 'node', id: 'c1' }
+const wire: StageTarget = { kind: 'link', from: 'n1', to: 'n2' }
 
 describe('a tool', () => {
   test('is for one kind of thing, and people are neither killed nor late', () => {
     const world = worldAt(5000)
     const things = [s2, ana, wire]
-    const fitting = (tool: Tool) => things.map((thing) => fits(tool, thing, world, run.plan))
+    const fitting = (tool: FaultTool) => things.map((thing) => fits(tool, thing, world, run.plan))
     expect(fitting('kill')).toEqual([true, false, false])
     expect(fitting('skew')).toEqual([true, false, false])
     expect(fitting('cut')).toEqual([false, false, true])
@@ -35,7 +35,7 @@ describe('a tool', () => {
     const flight = worldAt(3010).inFlight[0]
     if (!flight) throw new Error('There is no message under way.')
     const { messageId: birth } = flight
-    const message: Target = { kind: 'message', birth }
+    const message: StageTarget = { kind: 'message', messageId: birth }
     expect(meantBy('cut', message)).toEqual({ kind: 'link', from: birth.from, to: birth.to })
     expect(meantBy('drop', message)).toEqual(message)
   })
@@ -44,7 +44,7 @@ describe('a tool', () => {
     const { inFlight: flights } = worldAt(3010)
     const [first] = flights
     if (!first) throw new Error('There is no message under way.')
-    const message: Target = { kind: 'message', birth: first.messageId }
+    const message: StageTarget = { kind: 'message', messageId: first.messageId }
     const fitsAt = (ms: number) => fits('drop', message, worldAt(ms), run.plan)
     expect([3010, 5000].map(fitsAt)).toEqual([true, false])
   })
@@ -57,7 +57,7 @@ describe('a tool', () => {
     const late = run.intervene({ at: arrivesAt, step }, { ...dropLine(birth), atMs: 0 })
     expect(world.inFlight.map((flight) => flight.messageId)).toContainEqual(birth)
     expect(late.timeline.trace.findLast(({ kind }) => kind === 'script')).toMatchObject({ applied: false })
-    expect(fits('drop', { kind: 'message', birth }, world, run.plan)).toBe(false)
+    expect(fits('drop', { kind: 'message', messageId: birth }, world, run.plan)).toBe(false)
   })
 
   test('sets the clock of a client wrong where that can change something', () => {

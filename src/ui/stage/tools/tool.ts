@@ -3,20 +3,20 @@ import type { Plan } from '../../../core/engine/plan.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
 import type { World } from '../../../core/engine/world.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
-import type { Target, Tool } from '../../state/target.ts'
+import type { StageTarget, FaultTool } from '../../state/stage-target.ts'
 import { catchableIn, dropLine, flightOf, regionLine, toggleLine } from '../input/intervention-builders.ts'
-import { patiently } from '../../state/time-slicing.ts'
+import { runInterruptibly } from '../../state/time-slicing.ts'
 
-export const tools: readonly Tool[] = ['drop', 'cut', 'kill', 'skew']
+export const tools: readonly FaultTool[] = ['drop', 'cut', 'kill', 'skew']
 
 /** The letter that takes it into the hand. */
-export const keyOf: Readonly<Record<Tool, string>> = { drop: 'd', cut: 'c', kill: 'k', skew: 's' }
+export const keyOf: Readonly<Record<FaultTool, string>> = { drop: 'd', cut: 'c', kill: 'k', skew: 's' }
 
 /** Whether the tool does anything to that. */
-export function fits(tool: Tool, target: Target, world: World, plan: Plan): boolean {
+export function fits(tool: FaultTool, target: StageTarget, world: World, plan: Plan): boolean {
   switch (tool) {
     case 'drop':
-      return target.kind === 'message' && flightOf(target.birth, world) !== undefined
+      return target.kind === 'message' && flightOf(target.messageId, world) !== undefined
     case 'cut':
       return target.kind === 'link' || target.kind === 'region'
     case 'kill':
@@ -27,8 +27,10 @@ export function fits(tool: Tool, target: Target, world: World, plan: Plan): bool
 }
 
 /** What it is for, of what is pointed at: a message lies on the link that one comes to cut. */
-export const meantBy = (tool: Tool, target: Target): Target =>
-  tool === 'cut' && target.kind === 'message' ? { kind: 'link', from: target.birth.from, to: target.birth.to } : target
+export const meantBy = (tool: FaultTool, target: StageTarget): StageTarget =>
+  tool === 'cut' && target.kind === 'message'
+    ? { kind: 'link', from: target.messageId.from, to: target.messageId.to }
+    : target
 
 const isClient = (node: NodeId, { nodes }: World): boolean =>
   nodes.some(({ state: now, client }) => now.id === node && client)
@@ -37,14 +39,18 @@ const clientsGoBy = ({ config }: World, { protocol }: Plan): readonly string[] =
   protocol.clientClockFaults?.(config) ?? []
 
 /** What is asked first, of those acts that need to know more. */
-export function formOf(tool: Tool, target: Target, world: World, plan: Plan): string {
+export function formOf(tool: FaultTool, target: StageTarget, world: World, plan: Plan): string {
   const isOwn = tool === 'skew' && target.kind === 'node' && isClient(target.id, world)
   return (isOwn && clientsGoBy(world, plan)[0]) || tool
 }
 
 /** What it does; undefined: people are asked more first. */
-export function interventionForTool(tool: Tool, target: Target, world: World): UntimedIntervention | undefined {
-  if (target.kind === 'message') return dropLine(target.birth)
+export function interventionForTool(
+  tool: FaultTool,
+  target: StageTarget,
+  world: World,
+): UntimedIntervention | undefined {
+  if (target.kind === 'message') return dropLine(target.messageId)
   if (target.kind === 'link') return toggleLine(target.from, target.to, world)
   if (target.kind === 'region') return regionLine(target.nodes, world)
   if (tool === 'skew') return undefined
@@ -57,7 +63,7 @@ export function interventionForTool(tool: Tool, target: Target, world: World): U
 export function standStill(player: Player): void {
   player.pause()
   if (catchableIn(player.world()).length > 0) return
-  patiently(() => {
+  runInterruptibly(() => {
     const halfWay = nextFlight(player.run().timeline, player.getState().at)
     if (halfWay !== undefined) player.seek(halfWay)
   })

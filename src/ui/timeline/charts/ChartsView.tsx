@@ -13,9 +13,9 @@ import { getMedianServerDelay } from '../../../view-model/scene/median-delay.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
-import { useLargeType } from '../../state/useLargeType.ts'
+import { useLargeText } from '../../state/useLargeText.ts'
 import { usePlayer } from '../../state/usePlayer.ts'
-import { showOperation } from '../../state/reveal.ts'
+import { showOperation } from '../../state/inspector-actions.ts'
 import { bandLines, headOf, large as largeAxis, rowsIn, usual as usualAxis, type RowSizes } from '../pane/axis.ts'
 import { Bands } from '../pane/Bands.tsx'
 import { TimePane } from '../pane/TimePane.tsx'
@@ -49,7 +49,7 @@ const binsIn = (width: number): number => Math.max(1, Math.min(MOST_BINS, Math.f
 /** Small charts over one axis of virtual time, of the shown run as far as it was shown; faults are bands behind them all. */
 export function ChartsView() {
   const { plan } = usePlayer().run()
-  const isLarge = useLargeType()
+  const isLarge = useLargeText()
   const isNarrow = useMediaQuery(NARROW)
   const sizes = isLarge ? large : isNarrow ? narrow : usual
   const time = useTimePane([0, plan.endsAt], sizes.names)

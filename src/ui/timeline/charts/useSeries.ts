@@ -10,7 +10,7 @@ import {
 import { getTimeBins } from '../../../view-model/scene/charts/time-bins.ts'
 import { frontierOf } from '../frontier.ts'
 import { useUi } from '../../state/ui-store.ts'
-import { usePlayer, usePlayerState, useView } from '../../state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../state/usePlayer.ts'
 
 /** More answers than this in a bin, on average, have no dot of their own. */
 const MOST_DOTS = 2
@@ -21,7 +21,7 @@ export function useSeries(width: Micros, from: Micros, to: Micros) {
   const { version } = usePlayerState()
   const run = player.run()
   const { timeline } = run
-  const { now, at, step } = useView(() => ({ now: player.getState().at, ...frontierOf(player) }))
+  const { now, at, step } = usePlayerSelector(() => ({ now: player.getState().at, ...frontierOf(player) }))
   const known = useMemo(() => ({ at, step }), [at, step])
 
   const tally = getTimeBins(timeline, known, width)

@@ -2,7 +2,7 @@ import { useEffect, useMemo, type CSSProperties } from 'react'
 import type { Call, History } from '../../../core/checkers/history.ts'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
-import { useLargeType } from '../../state/useLargeType.ts'
+import { useLargeText } from '../../state/useLargeText.ts'
 import { bandLines, headOf, large, usual, type Extent } from '../pane/axis.ts'
 import { Bands } from '../pane/Bands.tsx'
 import { TimePane } from '../pane/TimePane.tsx'
@@ -61,7 +61,7 @@ export function HistoryChart(props: HistoryChartProps) {
     waiting = nobody,
     lateOf,
   } = props
-  const sizes = sizesOf(useLargeType())
+  const sizes = sizesOf(useLargeText())
   const rows = useMemo(() => rowsOf(history, nameOf, names, lateOf), [history, nameOf, names, lateOf])
   const extent = useMemo(() => axis ?? extentOf(history), [axis, history])
   const points = useMemo(() => pointsOf(history, result, extent[1]), [history, result, extent])

@@ -8,8 +8,8 @@ import { formatLateResponse, formatOperationRecord } from '../../../view-model/s
 import { linearizationAt } from '../../../runtime/verdicts.ts'
 import { frontierOf } from '../frontier.ts'
 import { useUi } from '../../state/ui-store.ts'
-import { usePlayer, useView } from '../../state/usePlayer.ts'
-import { showOperation } from '../../state/reveal.ts'
+import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
+import { showOperation } from '../../state/inspector-actions.ts'
 import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import { getFaultBands } from '../../../view-model/scene/fault-intervals.ts'
 import { HistoryChart } from './HistoryChart.tsx'
@@ -20,7 +20,7 @@ export function HistoryView({ isWhole }: { isWhole: boolean }) {
   const player = usePlayer()
   const run = player.run()
   const { plan } = run
-  const seen = useView(seenOf)
+  const seen = usePlayerSelector(seenOf)
   const { history, result } = useMemo(() => {
     const frontier = frontierOf(player)
     const { history: judged, result: found } = linearizationAt(run, frontier)

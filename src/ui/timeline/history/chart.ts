@@ -1,6 +1,6 @@
 import { partitionPoint, groupBy } from '../../../lib/lists.ts'
 import type { Call, History } from '../../../core/checkers/history.ts'
-import { byName } from '../../browser/natural-sort.ts'
+import { compareNatural } from '../../browser/natural-sort.ts'
 import type { Extent, Sizes, Stretch, View } from '../pane/axis.ts'
 
 /** Where the calls of a history stand on its chart. Places are in the unit of their `when` until a scale makes pixels of them. */
@@ -41,7 +41,7 @@ export function rowsOf(
 ): readonly Row[] {
   const silent = names.map((name): readonly [string, readonly Call[]] => [name, []])
   return [...new Map([...silent, ...groupBy(calls, ({ process }) => nameOf(process))])]
-    .toSorted(([a], [b]) => byName(a, b))
+    .toSorted(([a], [b]) => compareNatural(a, b))
     .map(([name, own]) => {
       const bars = own
         .map((call) => ({ call, from: startOf(call), to: lateOf?.(call)?.at ?? endOf(call) }))

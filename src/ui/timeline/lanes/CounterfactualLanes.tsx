@@ -1,5 +1,5 @@
 import type { Plan } from '../../../core/engine/plan.ts'
-import { Octagon } from '../../components/Icon.tsx'
+import { ViolationIcon } from '../../components/Icon.tsx'
 import type { Without } from '../counterfactual/lane-diff.ts'
 import { Answers, Bands } from './LaneBands.tsx'
 import type { Lane } from './build-lanes.ts'
@@ -45,7 +45,7 @@ export function CounterfactualLanes({ plan, without, rowOf, x, places, sizes, wi
       </svg>
       {breaks.map(({ at, node }) => (
         <span key={`${node}${at}`} className="hollow-broken" data-at={at} style={{ left: x(at), top: yOf(node) }}>
-          <Octagon size={sizes.disc * 1.4} />
+          <ViolationIcon size={sizes.disc * 1.4} />
         </span>
       ))}
       {sizes.apart > 0 && (

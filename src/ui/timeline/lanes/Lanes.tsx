@@ -1,7 +1,7 @@
 import { useMemo, useRef, useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { scaleLinear } from 'd3-scale'
-import { useLargeType } from '../../state/useLargeType.ts'
+import { useLargeText } from '../../state/useLargeText.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { usePlayerState, usePlayer } from '../../state/usePlayer.ts'
@@ -10,7 +10,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { getHiddenNodes, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { useSize } from '../pane/useTimePane.ts'
-import { lookTogether } from '../../state/throttled-subscribe.ts'
+import { subscribeThrottled } from '../../state/throttled-subscribe.ts'
 import { useWithout } from '../counterfactual/useCounterfactual.ts'
 import { frontierOf } from '../frontier.ts'
 import { AxisRow } from './AxisRow.tsx'
@@ -33,7 +33,7 @@ export function Lanes() {
   const selected = useUi(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(box)
-  const isLarge = useLargeType()
+  const isLarge = useLargeText()
   const isThin = useMediaQuery(THIN)
   const sizes = isThin ? thin : isLarge ? large : usual
   const { plan } = run
@@ -117,7 +117,7 @@ function useLanes(): Seen {
       return () => setSeen(last.current)
     }
     update()()
-    return lookTogether(player, update, flushSync)
+    return subscribeThrottled(player, update, flushSync)
   }, [player])
   return seen
 }

@@ -1,7 +1,7 @@
 import type { Plan } from '../../../core/engine/plan.ts'
 import { describeIntervention } from '../../../view-model/scene/intervention-labels.ts'
 import { getReconnectTime } from '../../../view-model/scene/fault-intervals.ts'
-import { Icon, Octagon } from '../../components/Icon.tsx'
+import { Icon, ViolationIcon } from '../../components/Icon.tsx'
 import type { RunInLanes } from './build-lanes.ts'
 import { icons } from './icons.ts'
 import { crackPath } from './paths.ts'
@@ -72,7 +72,7 @@ export function Marks({ plan, seen, rowOf, x, places, sizes, width, height }: Ma
           data-at={at}
           style={{ left: x(at), top: yOf(Math.max(0, rowOf(node))) }}
         >
-          <Octagon size={sizes.disc * 2} />
+          <ViolationIcon size={sizes.disc * 2} />
         </span>
       ))}
     </>

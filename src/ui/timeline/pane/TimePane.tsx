@@ -61,10 +61,10 @@ export function TimePane<Thing>(props: TimePaneProps<Thing>) {
         </div>
       </fieldset>
       <div className="chart-zoom">
-        <Button look="bare" aria-label={strings.zoomIn()} onClick={() => zoomBy(2)}>
+        <Button variant="bare" aria-label={strings.zoomIn()} onClick={() => zoomBy(2)}>
           <span aria-hidden="true">+</span>
         </Button>
-        <Button look="bare" aria-label={strings.zoomOut()} disabled={zoom <= 1} onClick={() => zoomBy(0.5)}>
+        <Button variant="bare" aria-label={strings.zoomOut()} disabled={zoom <= 1} onClick={() => zoomBy(0.5)}>
           <span aria-hidden="true">−</span>
         </Button>
       </div>

@@ -5,8 +5,8 @@ import type { DiagramModel } from '../../../view-model/scene/spacetime/diagram-m
 import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import type { DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
-import { AtRiskWrites } from '../../state/at-risk-writes.ts'
-import { lookTogether } from '../../state/throttled-subscribe.ts'
+import { AtRiskWritesCache } from '../../state/at-risk-writes.ts'
+import { subscribeThrottled } from '../../state/throttled-subscribe.ts'
 import { frontierOf } from '../frontier.ts'
 import { pictureOf } from './picture.ts'
 import { Painter } from './paint.ts'
@@ -34,7 +34,7 @@ export const CanvasLayer = memo(function CanvasLayer(props: CanvasLayerProps) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const painter = useRef<Painter>(null)
   const paintedAt = useRef(0)
-  const [dangers] = useState(() => new AtRiskWrites(player, frontierOf))
+  const [dangers] = useState(() => new AtRiskWritesCache(player, frontierOf))
   const palette = usePalette()
   const picture = () => palette && pictureOf(player, dangers, { chronicle, sheet, palette, px, cone })
   useLayoutEffect(() => {
@@ -53,7 +53,7 @@ export const CanvasLayer = memo(function CanvasLayer(props: CanvasLayerProps) {
     if (shown) painter.current?.goOn(shown)
   })
   useEffect(() => player.onFrame(onFrame), [player, onFrame])
-  useEffect(() => lookTogether(player, () => dangers.look()), [player, dangers])
+  useEffect(() => subscribeThrottled(player, () => dangers.refresh()), [player, dangers])
   const { left, right } = sheet
   return <canvas ref={canvas} aria-hidden="true" style={{ left, width: right - left, height }} />
 })

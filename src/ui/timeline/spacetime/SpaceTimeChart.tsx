@@ -6,12 +6,12 @@ import type { DiagramModel } from '../../../view-model/scene/spacetime/diagram-m
 import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import { findEventAtPoint, getLaneY, type DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
-import { useLargeType } from '../../state/useLargeType.ts'
+import { useLargeText } from '../../state/useLargeText.ts'
 import { formatTimeOffset } from '../../../view-model/scene/format-duration.ts'
 import { useUi } from '../../state/ui-store.ts'
-import { useView } from '../../state/usePlayer.ts'
+import { usePlayerSelector } from '../../state/usePlayer.ts'
 import { Button } from '../../components/Button.tsx'
-import { savePicture, type PictureKind } from '../../browser/download.ts'
+import { downloadImage, type ImageFormat } from '../../browser/download.ts'
 import { frontierOf } from '../frontier.ts'
 import { rowsIn, type RowSizes } from '../pane/axis.ts'
 import { TimePane } from '../pane/TimePane.tsx'
@@ -46,7 +46,7 @@ interface SpaceTimeChartProps {
 export function SpaceTimeChart(props: SpaceTimeChartProps) {
   const { player, version, knownAt, knownStep, chronicle, cone, node, onSelect, onHover, children } = props
   const { plan, lanes } = chronicle
-  const sizes = useLargeType() ? large : usual
+  const sizes = useLargeText() ? large : usual
   const time = useTimePane([0, plan.endsAt], sizes.names, (width) => (props.isWhole ? 1 : legibleZoom(plan, width)))
   const { scale, left, right, again, bring } = time
   const { pitch, height, wanted } = rowsIn(sizes, lanes.length, time.view.height)
@@ -103,7 +103,7 @@ interface LaneNamesProps {
 /** Whose lane it is, and how far its clock is from the observer's at the playhead. */
 function LaneNames({ chronicle, sheet, height, selected }: LaneNamesProps) {
   const { lanes, clocks, plan } = chronicle
-  const offsets = useView((player) => {
+  const offsets = usePlayerSelector((player) => {
     const { at } = player.getState()
     return lanes.map((node) => clocks.offsetAt(node, at))
   })
@@ -144,16 +144,16 @@ interface SaveButtonsProps {
 
 /** What is seen, as a file for lecture notes: black on white, whatever the screen is. */
 function SaveButtons({ player, chronicle, cone, sheet, sizes, seen }: SaveButtonsProps) {
-  const save = async (kind: PictureKind) => {
+  const save = async (kind: ImageFormat) => {
     const [left, right] = seen()
     const page = { ...sheet, left, right, repeatLabelX: left }
     const svg = await svgOf(player, { chronicle, cone, sheet: page, sizes, theme: 'light' })
-    await savePicture(`${chronicle.plan.scenario.id}-space-time.${kind}`, svg, kind)
+    await downloadImage(`${chronicle.plan.scenario.id}-space-time.${kind}`, svg, kind)
   }
   return (['svg', 'png'] as const).map((kind) => (
     <Button
       key={kind}
-      look="bare"
+      variant="bare"
       className="spacetime-save text-13"
       aria-label={strings.saveAs({ format: kind.toUpperCase() })}
       onClick={() => void save(kind)}

@@ -82,7 +82,7 @@ function selectionOf(event: TraceEvent, { plan }: DiagramModel): Selection | nul
     case 'send':
     case 'deliver':
     case 'gone':
-      return { kind: 'message', birth: event.birth }
+      return { kind: 'message', messageId: event.birth }
     case 'call':
       return event.operator ? { kind: 'node', id: event.node } : { kind: 'op', id: event.op.id }
     case 'return':
@@ -107,7 +107,7 @@ function showEvent(player: Player, chronicle: DiagramModel, event: TraceEvent): 
 function eventOf(selection: Selection | null, { arrows, trace }: DiagramModel): number | undefined {
   switch (selection?.kind) {
     case 'message':
-      return arrows.findByMessageId(selection.birth)?.id
+      return arrows.findByMessageId(selection.messageId)?.id
     case 'op':
       return trace.find((event) => event.kind === 'call' && event.op.id === selection.id)?.id
     default:

@@ -4,7 +4,7 @@ import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone
 import type { DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
 import type { WriteRisks } from '../../../view-model/scene/node-storage.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import type { AtRiskWrites } from '../../state/at-risk-writes.ts'
+import type { AtRiskWritesCache } from '../../state/at-risk-writes.ts'
 import { frontierOf } from '../frontier.ts'
 import type { Palette } from './palette.ts'
 
@@ -33,7 +33,7 @@ const MOST_DETAILED = 1.2
 /** Of a player's run, as far as it was shown. */
 export function pictureOf(
   player: Player,
-  dangers: AtRiskWrites,
+  dangers: AtRiskWritesCache,
   seen: Pick<Picture, 'chronicle' | 'sheet' | 'palette' | 'px' | 'cone'>,
 ): Picture {
   const { left, right, scale } = seen.sheet
@@ -43,7 +43,7 @@ export function pictureOf(
     now: frontierOf(player).at,
     fresh: left,
     isFar: inView.length > (right - left) * MOST_DETAILED,
-    endangered: dangers.now(),
+    endangered: dangers.get(),
   }
 }
 

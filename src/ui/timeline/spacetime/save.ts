@@ -4,14 +4,14 @@ import { translate } from '../../../lib/i18n.ts'
 import { tickEvery, ticks, type Sizes } from '../pane/axis.ts'
 import { textWidth } from '../../stage/draw/text-measure.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { AtRiskWrites } from '../../state/at-risk-writes.ts'
+import { AtRiskWritesCache } from '../../state/at-risk-writes.ts'
 import { frontierOf } from '../frontier.ts'
 import { paint } from './paint.ts'
 import { segment } from './pen.ts'
 import { paletteOf } from './palette.ts'
 import { pictureOf, type Picture } from './picture.ts'
-import { escaped } from '../../browser/escape-html.ts'
-import { fontsOf } from '../../browser/embedded-fonts.ts'
+import { escapeHtml } from '../../browser/escape-html.ts'
+import { getEmbeddedFontCss } from '../../browser/embedded-fonts.ts'
 import { SvgPen } from './svgPen.ts'
 import { strings } from './strings.ts'
 
@@ -43,7 +43,7 @@ function frame(pen: SvgPen, { sheet, palette, px, chronicle }: Picture, { names,
 /** A picture for lecture notes, as an SVG file. */
 export async function svgOf(player: Player, { sizes, theme, ...shown }: Shown): Promise<string> {
   const look = { ...shown, palette: paletteOf(theme), px: sizes.px }
-  const picture = pictureOf(player, new AtRiskWrites(player, frontierOf), look)
+  const picture = pictureOf(player, new AtRiskWritesCache(player, frontierOf), look)
   const { sheet, palette, chronicle } = picture
   const { names, axis } = sizes
   const width = Math.ceil(names + sheet.right - sheet.left + AIR_PX)
@@ -53,8 +53,8 @@ export async function svgOf(player: Player, { sizes, theme, ...shown }: Shown): 
   paint(within, picture)
   const { title } = chronicle.plan.scenario
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" font-family="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif" role="img">
-<title>${escaped(strings.savedTitle({ scenario: translate(title) }))}</title>
-<style>${await fontsOf()}</style>
+<title>${escapeHtml(strings.savedTitle({ scenario: translate(title) }))}</title>
+<style>${await getEmbeddedFontCss()}</style>
 <rect width="${width}" height="${height}" fill="${palette.bg}"/>
 ${around.written}
 <svg x="${names}" y="0" width="${width - names}" height="${height}" viewBox="${sheet.left} 0 ${width - names} ${height}">

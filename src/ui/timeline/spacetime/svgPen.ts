@@ -1,4 +1,4 @@
-import { escaped } from '../../browser/escape-html.ts'
+import { escapeHtml } from '../../browser/escape-html.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { Lettering, Pen, Stroke } from './pen.ts'
 
@@ -33,7 +33,7 @@ export class SvgPen implements Pen {
     const around =
       halo === undefined ? '' : ` stroke="${halo}" stroke-width="4" stroke-linejoin="round" paint-order="stroke"`
     this.elements.push(
-      `<text x="${short(x)}" y="${short(y)}" font-size="${px}" font-weight="${weight}" fill="${color}"${around}${this.opacity}>${escaped(words)}</text>`,
+      `<text x="${short(x)}" y="${short(y)}" font-size="${px}" font-weight="${weight}" fill="${color}"${around}${this.opacity}>${escapeHtml(words)}</text>`,
     )
   }
 

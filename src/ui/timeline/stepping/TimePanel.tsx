@@ -31,7 +31,7 @@ export function TimePanel() {
       <Group title={strings.runUntil()}>
         <div className="flex flex-wrap gap-2">
           {goals.map((goal) => (
-            <Button key={goal} look="outline" className="px-3 text-14" onClick={() => runUntil(player, goal)}>
+            <Button key={goal} variant="outline" className="px-3 text-14" onClick={() => runUntil(player, goal)}>
               {strings[goal]()}
             </Button>
           ))}
@@ -97,10 +97,10 @@ function LoopGroup() {
   return (
     <Group title={strings.loop()} beside={<output className="font-mono tabular-nums">{loopText(player)}</output>}>
       <div className="flex flex-wrap gap-2">
-        <Button look="outline" className="px-3 text-14" onClick={() => loopHere(player, 'from')}>
+        <Button variant="outline" className="px-3 text-14" onClick={() => loopHere(player, 'from')}>
           {strings.fromHere()}
         </Button>
-        <Button look="outline" className="px-3 text-14" onClick={() => loopHere(player, 'to')}>
+        <Button variant="outline" className="px-3 text-14" onClick={() => loopHere(player, 'to')}>
           {strings.toHere()}
         </Button>
         <Button className={mayBeOff} aria-disabled={!loop} onClick={() => player.loop(null)}>

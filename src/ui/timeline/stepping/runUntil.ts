@@ -5,7 +5,7 @@ import type { Run } from '../../../runtime/run.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { untilViolation, untilQuietOrBroken } from './violation.ts'
 import { strings } from './strings.ts'
-import { patiently } from '../../state/time-slicing.ts'
+import { runInterruptibly } from '../../state/time-slicing.ts'
 
 export type Goal = 'broken' | 'leader' | 'quiet'
 
@@ -25,7 +25,7 @@ export function runUntil(player: Player, goal: Goal): void {
   }
   const { find, none } = goals[goal]
   const run = player.run()
-  patiently(() => {
+  runInterruptibly(() => {
     if (player.run() !== run) return
     const found = find(run, moment)
     if (found) player.seekToMoment(found)

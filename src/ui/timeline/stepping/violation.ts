@@ -10,7 +10,7 @@ import {
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
-import { patiently } from '../../state/time-slicing.ts'
+import { runInterruptibly } from '../../state/time-slicing.ts'
 
 /** The next moment at which a promise is broken that is not broken now. Undefined: nothing more breaks in this run. Plays it to its end. */
 export function untilViolation(run: Run, now: Moment): Moment | undefined {
@@ -28,7 +28,7 @@ export function untilQuietOrBroken(run: Run, now: Moment): Moment | undefined {
 }
 
 /** To the next or previous event worth telling, or to where a promise breaks before that: often nothing else happens then. */
-export const stepSignificant = (player: Player, by: 1 | -1): void => patiently(() => stepAtOnce(player, by))
+export const stepSignificant = (player: Player, by: 1 | -1): void => runInterruptibly(() => stepAtOnce(player, by))
 
 function stepAtOnce(player: Player, by: 1 | -1): void {
   const run = player.run()

@@ -1,12 +1,12 @@
 import { useEffect, useRef, type PointerEvent } from 'react'
 import { formatTime } from '../../../view-model/scene/display-names.ts'
-import { lazily } from '../../components/lazy-component.tsx'
-import { lookTogether } from '../../state/throttled-subscribe.ts'
+import { lazyComponent } from '../../components/lazy-component.tsx'
+import { subscribeThrottled } from '../../state/throttled-subscribe.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import { strings } from './strings.ts'
 
-const Lanes = lazily(() => import('../lanes/Lanes.tsx'), 'Lanes')
-const Track = lazily(() => import('../lanes/Track.tsx'), 'Track')
+const Lanes = lazyComponent(() => import('../lanes/Lanes.tsx'), 'Lanes')
+const Track = lazyComponent(() => import('../lanes/Track.tsx'), 'Track')
 
 /** A finger that presses moves so much. */
 const STILL_PX = 3
@@ -35,7 +35,7 @@ export function Scrubber({ isBare }: { isBare: boolean }) {
       slider.setAttribute('aria-valuetext', formatTime(at, plan))
     }
     place()
-    return lookTogether(player, place)
+    return subscribeThrottled(player, place)
   }, [player])
 
   const beganAt = useRef(0)

@@ -1,12 +1,12 @@
 import { useRef, useState, type ReactNode } from 'react'
 import { Button } from '../../components/Button.tsx'
 import { Icon } from '../../components/Icon.tsx'
-import { lazily } from '../../components/lazy-component.tsx'
+import { lazyComponent } from '../../components/lazy-component.tsx'
 import { useDismiss } from '../../hooks/useDismiss.ts'
 import { usePlayerState, usePlayer } from '../../state/usePlayer.ts'
 import { strings } from './strings.ts'
 
-const TimePanel = lazily(() => import('../stepping/TimePanel.tsx'), 'TimePanel')
+const TimePanel = lazyComponent(() => import('../stepping/TimePanel.tsx'), 'TimePanel')
 
 /**
  * How fast, how far a step goes, where to run to, a stretch to play again and again; whether there is one is seen on the button. On a
@@ -29,7 +29,7 @@ export function TimeTools({ children }: { children?: ReactNode }) {
   return (
     <div ref={box} className="timeline-tools">
       <Button
-        look="bare"
+        variant="bare"
         className="gap-1 text-14 font-semibold"
         aria-expanded={isOpen}
         aria-label={isLooping ? strings.timeToolsLooping(name) : strings.timeTools(name)}

@@ -2,7 +2,7 @@ import { useRef, type ReactNode } from 'react'
 import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { Button } from '../../components/Button.tsx'
 import { Icon } from '../../components/Icon.tsx'
-import { lazily } from '../../components/lazy-component.tsx'
+import { lazyComponent } from '../../components/lazy-component.tsx'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
@@ -14,8 +14,8 @@ import { TimeTools } from './TimeTools.tsx'
 import { strings } from './strings.ts'
 import './transport.css'
 
-const ViewInPlace = lazily(() => import('../views/OpenView.tsx'), 'ViewInPlace')
-const ViewInFull = lazily(() => import('../views/OpenView.tsx'), 'ViewInFull')
+const ViewInPlace = lazyComponent(() => import('../views/OpenView.tsx'), 'ViewInPlace')
+const ViewInFull = lazyComponent(() => import('../views/OpenView.tsx'), 'ViewInFull')
 
 /** Below that the lanes have no room for anything else. */
 const ROOMY = '(min-width: 1000px)'
@@ -27,7 +27,7 @@ export function Transport({ children, title }: { children?: ReactNode; title?: R
   const { status } = usePlayerState()
   const isPlaying = status === 'playing'
   const view = useUi((ui) => ui.timeView)
-  const isLarge = useUi((ui) => ui.isTimeLarge)
+  const isLarge = useUi((ui) => ui.isTimeViewExpanded)
   const isInPlace = useMediaQuery(ROOMY) && !isLarge && view !== 'lanes'
   return (
     <section
@@ -40,7 +40,7 @@ export function Transport({ children, title }: { children?: ReactNode; title?: R
       <div className="timeline-controls">
         <div className="timeline-play">
           <Button
-            look="bare"
+            variant="bare"
             className="timeline-step"
             aria-label={strings.previousEvent()}
             onClick={() => stepSignificant(player, -1)}
@@ -56,7 +56,7 @@ export function Transport({ children, title }: { children?: ReactNode; title?: R
             <Icon name={isPlaying ? 'pause' : 'play'} size={28} />
           </button>
           <Button
-            look="bare"
+            variant="bare"
             className="timeline-step"
             aria-label={strings.nextEvent()}
             onClick={() => stepSignificant(player, 1)}

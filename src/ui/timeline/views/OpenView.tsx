@@ -1,16 +1,16 @@
 import { useRef, type ReactNode } from 'react'
 import { Button } from '../../components/Button.tsx'
 import { Icon } from '../../components/Icon.tsx'
-import { lazily } from '../../components/lazy-component.tsx'
+import { lazyComponent } from '../../components/lazy-component.tsx'
 import { useDismiss } from '../../hooks/useDismiss.ts'
 import { useUi, type TimeView } from '../../state/ui-store.ts'
 import { ViewSwitch } from './ViewSwitch.tsx'
 import { strings } from './strings.ts'
 import './views.css'
 
-const HistoryView = lazily(() => import('../history/HistoryView.tsx'), 'HistoryView')
-const SpaceTimeView = lazily(() => import('../spacetime/SpaceTimeView.tsx'), 'SpaceTimeView')
-const ChartsView = lazily(() => import('../charts/ChartsView.tsx'), 'ChartsView')
+const HistoryView = lazyComponent(() => import('../history/HistoryView.tsx'), 'HistoryView')
+const SpaceTimeView = lazyComponent(() => import('../spacetime/SpaceTimeView.tsx'), 'SpaceTimeView')
+const ChartsView = lazyComponent(() => import('../charts/ChartsView.tsx'), 'ChartsView')
 
 type Open = Exclude<TimeView, 'lanes'>
 
@@ -23,12 +23,12 @@ const panes: Readonly<Record<Open, (isWhole: boolean) => ReactNode>> = {
 
 /** In the place of the lanes, on their axis. */
 export function ViewInPlace({ view }: { view: Open }) {
-  const showTime = useUi((ui) => ui.showTime)
+  const showTime = useUi((ui) => ui.showTimeView)
   return (
     <div className="timeline-view">
       {panes[view](true)}
       <Button
-        look="bare"
+        variant="bare"
         className="timeline-enlarge"
         aria-label={strings.enlarge()}
         title={strings.enlarge()}
@@ -42,7 +42,7 @@ export function ViewInPlace({ view }: { view: Open }) {
 
 /** Over the stage, for a whole room to read; the lanes stay below it. */
 export function ViewInFull({ view }: { view: Open }) {
-  const showTime = useUi((ui) => ui.showTime)
+  const showTime = useUi((ui) => ui.showTimeView)
   const box = useRef<HTMLDivElement>(null)
   const close = () => showTime('lanes')
   useDismiss(box, true, close, true)
@@ -53,7 +53,7 @@ export function ViewInFull({ view }: { view: Open }) {
         <div className="laptop:hidden">
           <ViewSwitch />
         </div>
-        <Button look="bare" aria-label={strings.close()} onClick={close}>
+        <Button variant="bare" aria-label={strings.close()} onClick={close}>
           <Icon name="close" />
         </Button>
       </div>

@@ -11,7 +11,7 @@ const views: readonly { readonly id: TimeView; readonly title: () => string }[] 
 /** The same time as lanes, as bars of calls, as messages from node to node, or as charts. */
 export function ViewSwitch() {
   const timeView = useUi((ui) => ui.timeView)
-  const showTime = useUi((ui) => ui.showTime)
+  const showTime = useUi((ui) => ui.showTimeView)
   return (
     <fieldset aria-label={strings.views()} className="timeline-views">
       {views.map(({ id, title }) => (
@@ -25,6 +25,6 @@ export function ViewSwitch() {
 
 /** Opens a view of the run's time; where it is open, the lanes come back. */
 export function toggleView(view: TimeView): void {
-  const { timeView, showTime } = useUi.getState()
+  const { timeView, showTimeView: showTime } = useUi.getState()
   showTime(timeView === view ? 'lanes' : view)
 }

@@ -3,18 +3,17 @@ import { Button } from './Button.tsx'
 import { strings } from './strings.ts'
 import { useOpener } from '../state/usePlayer.ts'
 
-interface ChooseFileProps extends Omit<ComponentProps<typeof Button>, 'onClick'> {
-  /** What kind of file is asked for: a history, unless it says otherwise. */
+interface FilePickerButtonProps extends Omit<ComponentProps<typeof Button>, 'onClick'> {
   readonly label?: string
 }
 
-/** A button that asks for a file: for the keyboard, and where nothing can be dragged. */
-export function ChooseFile({ label = strings.historyFile(), ...props }: ChooseFileProps) {
+/** A button that opens the file picker, as an alternative to drag and drop. */
+export function FilePickerButton({ label = strings.historyFile(), ...props }: FilePickerButtonProps) {
   const opener = useOpener()
   const input = useRef<HTMLInputElement>(null)
   return (
     <>
-      {/* No `accept`: phones grey out `.edn` and `.log`, which they do not know. */}
+      {/* No `accept`: phones would disable unknown extensions such as `.edn` and `.log`. */}
       <input
         ref={input}
         type="file"
@@ -23,7 +22,7 @@ export function ChooseFile({ label = strings.historyFile(), ...props }: ChooseFi
         aria-label={label}
         onChange={({ target }) => {
           const files = [...(target.files ?? [])]
-          // The same file may be chosen again, after it was mended.
+          // Reset the input so that the same file can be chosen again after it is edited.
           target.value = ''
           if (files.length > 0) void opener.files(files)
         }}

@@ -6,7 +6,7 @@ import { strings } from './strings.ts'
 import { Section } from '../Section.tsx'
 import type { Setting } from '../../../core/engine/setting.ts'
 
-const box =
+const inputClass =
   'h-11 rounded-cell border-[1.5px] border-border bg-bg px-2 text-end font-mono text-14 text-ink invalid:border-lost'
 
 interface KnobRowProps {
@@ -15,7 +15,6 @@ interface KnobRowProps {
   readonly onChange: (value: unknown) => void
 }
 
-/** A knob with its unit, and what turning it costs. */
 export function KnobRow({ knob, value, onChange, children }: KnobRowProps & { children?: ReactNode }) {
   const id = useId()
   return (
@@ -51,7 +50,7 @@ function KnobInput({ id, knob, value, onChange }: KnobRowProps & { id: string })
       return (
         <select
           id={id}
-          className={`${box} max-w-44`}
+          className={`${inputClass} max-w-44`}
           value={String(value)}
           onChange={(event) => onChange(event.target.value)}
         >
@@ -90,14 +89,14 @@ interface NumberInputProps {
   readonly onChange: (value: number) => void
 }
 
-/** Taken over when it is left or Enter is pressed: halfway typed numbers would start runs. */
+/** A number input that commits on blur or Enter, so that partly typed numbers do not start runs. */
 export function NumberInput({ id, label, knob: { min, max }, value, onChange }: NumberInputProps) {
-  // Undefined: as it is.
-  const [typed, setTyped] = useState<string>()
+  // The text being typed, or `undefined` while the user is not editing.
+  const [draft, setDraft] = useState<string>()
   const commit = () => {
-    const number = Number(typed)
-    setTyped(undefined)
-    if (typed === undefined || typed === '' || !Number.isFinite(number) || number === value) return
+    const number = Number(draft)
+    setDraft(undefined)
+    if (draft === undefined || draft === '' || !Number.isFinite(number) || number === value) return
     onChange(Math.min(max, Math.max(min, number)))
   }
   return (
@@ -105,12 +104,12 @@ export function NumberInput({ id, label, knob: { min, max }, value, onChange }: 
       id={id}
       aria-label={label}
       type="number"
-      className={`${box} w-21`}
+      className={`${inputClass} w-21`}
       min={min}
       max={max}
       step="any"
-      value={typed ?? value}
-      onChange={(event) => setTyped(event.target.value)}
+      value={draft ?? value}
+      onChange={(event) => setDraft(event.target.value)}
       onBlur={commit}
       onKeyDown={(event) => event.key === 'Enter' && commit()}
     />
@@ -124,7 +123,6 @@ interface RuleRowProps {
   readonly children?: ReactNode
 }
 
-/** A safety rule, and what goes wrong without it. */
 function RuleRow({ rule, isOn, onChange, children }: RuleRowProps) {
   const id = useId()
   return (
@@ -143,7 +141,7 @@ function RuleRow({ rule, isOn, onChange, children }: RuleRowProps) {
             {isOn ? translate(rule.title) : strings.ruleOff({ rule: translate(rule.title) })}
           </label>
           <p id={`${id}-why`} className="text-13 text-muted">
-            {strings.without({ why: translate(rule.why) })} <cite>{rule.source}</cite>
+            {strings.withoutRule({ why: translate(rule.why) })} <cite>{rule.source}</cite>
           </p>
         </div>
       </div>
@@ -152,38 +150,35 @@ function RuleRow({ rule, isOn, onChange, children }: RuleRowProps) {
   )
 }
 
-interface DoubtsProps {
+interface ConfigWarningsProps {
   readonly plan: Plan
   readonly config: Config
   readonly servers: number
 }
 
-/** What the protocol itself has to say against its settings, in a cluster of this size. */
-export function ConfigWarnings({ plan: { protocol, nodes }, config, servers }: DoubtsProps) {
+export function ConfigWarnings({ plan: { protocol, nodes }, config, servers }: ConfigWarningsProps) {
   const disks = new Map(nodes.flatMap(({ id, client, disk }) => (client ? [] : [[id, disk] as const])))
   return (
     <output className="block text-14">
-      {protocol.configWarnings?.(config, servers, disks).map((doubt) => (
-        <p key={doubt} className="my-2 border-s-4 border-ink ps-3">
-          {translate(doubt)}
+      {protocol.configWarnings?.(config, servers, disks).map((warning) => (
+        <p key={warning} className="my-2 border-s-4 border-ink ps-3">
+          {translate(warning)}
         </p>
       ))}
     </output>
   )
 }
 
-interface KnobsProps {
+interface ProtocolKnobsProps {
   readonly protocol: Protocol
   readonly config: Config
   readonly onSet: (setting: Setting) => void
-  /** Above the knobs. */
+  /** Content above the knobs. */
   readonly children?: ReactNode
-  /** Below a knob or a rule, by its name. */
-  readonly below?: (name: string) => ReactNode
+  readonly renderBelow?: (name: string) => ReactNode
 }
 
-/** What can be turned, what turning it costs, and the safety rules that can be switched off to see why they are there. */
-export function Knobs({ protocol, config, onSet, children, below }: KnobsProps) {
+export function ProtocolKnobs({ protocol, config, onSet, children, renderBelow }: ProtocolKnobsProps) {
   return (
     <>
       <Section title={strings.knobs()}>
@@ -195,7 +190,7 @@ export function Knobs({ protocol, config, onSet, children, below }: KnobsProps) 
             value={config[name]}
             onChange={(value) => onSet({ do: 'set', knob: name, value })}
           >
-            {below?.(name)}
+            {renderBelow?.(name)}
           </KnobRow>
         ))}
       </Section>
@@ -207,7 +202,7 @@ export function Knobs({ protocol, config, onSet, children, below }: KnobsProps) 
             isOn={config.rules[rule.id] !== false}
             onChange={(on) => onSet({ do: 'set', rule: rule.id, on })}
           >
-            {below?.(rule.id)}
+            {renderBelow?.(rule.id)}
           </RuleRow>
         ))}
       </Section>

@@ -6,14 +6,14 @@ import { useDismiss } from '../hooks/useDismiss.ts'
 import { useReturnFocus } from '../hooks/useReturnFocus.ts'
 import { strings } from './strings.ts'
 
-interface PanelProps {
+interface DrawerPanelProps {
   readonly title: string
   readonly onClose: () => void
   readonly children: ReactNode
 }
 
-/** A drawer at the end of the page, on a phone from below. The page goes on living: nothing behind it is blocked. */
-export function Panel({ title, onClose, children }: PanelProps) {
+/** A non-modal drawer at the side of the page, or a bottom sheet on phones. */
+export function DrawerPanel({ title, onClose, children }: DrawerPanelProps) {
   const panel = useRef<HTMLDialogElement>(null)
   useReturnFocus()
   useDismiss(panel, true, onClose, true)
@@ -32,7 +32,7 @@ export function Panel({ title, onClose, children }: PanelProps) {
           <Icon name="close" />
         </Button>
       </div>
-      {/* As high as what is in it, or less: from nothing, WebKit lets it grow only where the drawer has a height. */}
+      {/* `flex-auto`, not `flex-1`: with a zero basis, WebKit grows this only if the drawer has a fixed height. */}
       <div className="min-h-0 flex-auto overflow-y-auto p-5">
         <DrawerContext value>{children}</DrawerContext>
       </div>

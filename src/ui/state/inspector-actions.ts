@@ -1,10 +1,10 @@
 import type { NodeId } from '../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../core/engine/world.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { useUi, type Tab } from './ui-store.ts'
+import { useUi, type InspectorTab } from './ui-store.ts'
 import type { DisplayVerdict } from '../../view-model/narration/run-status.ts'
 
-/** To the first moment at which it could be known, with the operation or the node that it names selected: what broke it may have come before. */
+/** Seeks to the moment when a violation became detectable, and selects its operation or node. */
 export function showEvidence(player: Player, { evidence, since }: DisplayVerdict): void {
   const [op] = evidence.operations ?? []
   const [node] = evidence.nodes ?? []
@@ -14,7 +14,7 @@ export function showEvidence(player: Player, { evidence, since }: DisplayVerdict
   if (since !== undefined) player.seek(since)
 }
 
-/** To an operation's answer, or to its call while there is none, with it selected. */
+/** Selects an operation and seeks to its response, or to its call if it has no response. */
 export function showOperation(
   player: Player,
   { op, calledAt, returnedAt = calledAt }: Pick<OperationRecord, 'op' | 'calledAt' | 'returnedAt'>,
@@ -23,21 +23,19 @@ export function showOperation(
   player.seek(returnedAt)
 }
 
-/** Below this width the panel is away until it is asked for. */
-export const BESIDE = '(min-width: 1000px)'
+/** Matches screens that are wide enough to show the inspector by default. */
+export const WIDE_SCREEN_QUERY = '(min-width: 1000px)'
 
-/** Opens the panel on one of its tabs. */
-export function openPanel(tab: Tab): void {
-  useUi.setState(({ hasDetails, hasProgram }) => ({
+export function openInspector(tab: InspectorTab): void {
+  useUi.setState(({ isInspectorOpen, hasProgramEditor }) => ({
     tab,
-    welcome: null,
-    hasDetails: hasDetails || hasProgram || !matchMedia(BESIDE).matches,
+    onboardingStep: null,
+    isInspectorOpen: isInspectorOpen || hasProgramEditor || !matchMedia(WIDE_SCREEN_QUERY).matches,
   }))
 }
 
-/** Selects a node, and shows it from inside. */
-export function inspect(id: NodeId): void {
+export function inspectNode(id: NodeId): void {
   useUi.getState().select({ kind: 'node', id })
-  // A newcomer who touches a server has not asked for the whole lab.
-  if (useUi.getState().welcome !== 'stage') openPanel('node')
+  // During the first onboarding step, a click on a server must not reveal the whole UI.
+  if (useUi.getState().onboardingStep !== 'stage') openInspector('node')
 }

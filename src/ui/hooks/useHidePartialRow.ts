@@ -1,0 +1,34 @@
+import { useEffect, type RefObject } from 'react'
+
+const ROW_SELECTOR = 'li, tr, p, h2, h3, summary, button, label'
+/** Taller rows are left partly visible instead of being hidden. */
+const MAX_ROW_HEIGHT_PX = 120
+
+/**
+ * Lets CSS cover a row that is clipped at the bottom of a scroll container. On the container's parent, sets `--torn` to
+ * the visible height of that row, and `data-more` while there is more content below.
+ */
+export function useHidePartialRow(ref: RefObject<HTMLElement | null>): void {
+  useEffect(() => {
+    const { current } = ref
+    const frame = current?.parentElement
+    if (!current || !frame) return undefined
+    const update = () => {
+      const edge = current.getBoundingClientRect().bottom
+      const hasMore = current.scrollHeight - current.scrollTop - current.clientHeight > 24
+      const clipped = [...current.querySelectorAll(ROW_SELECTOR)]
+        .filter((row) => row.checkVisibility())
+        .map((row) => row.getBoundingClientRect())
+        .filter(({ top, bottom, height }) => top < edge && bottom > edge && height < MAX_ROW_HEIGHT_PX)
+      frame.toggleAttribute('data-more', hasMore)
+      frame.style.setProperty('--torn', `${hasMore ? Math.max(0, ...clipped.map(({ top }) => edge - top)) : 0}px`)
+    }
+    const observer = new ResizeObserver(update)
+    for (const element of [current, ...current.children]) observer.observe(element)
+    current.addEventListener('scroll', update, { passive: true })
+    return () => {
+      observer.disconnect()
+      current.removeEventListener('scroll', update)
+    }
+  }, [ref])
+}

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import { momentAtMs, runDefaultScenario } from '../../view-model/narration/testing/sample-runs.ts'
+import { getRunStatus } from '../../view-model/narration/run-status.ts'
+import { describeViolationChanges, describeRoleChange } from './LiveRegion.tsx'
+import { loadScenario } from '../../content/scenario-registry.ts'
+import { loadProtocol } from '../../content/protocol-registry.ts'
+import { Run } from '../../runtime/run.ts'
+
+test('announces a violation once when it appears and when it disappears', () => {
+  const run = runDefaultScenario()
+  const before = getRunStatus(run, momentAtMs(run, 4000)).violated
+  const after = getRunStatus(run, momentAtMs(run, 6000)).violated
+  expect(describeViolationChanges(before, after)).toMatch(
+    /^Broken: One writer at a time\. S1 and S2 have both been primary/,
+  )
+  expect(describeViolationChanges(after, after)).toBe('')
+  expect(describeViolationChanges(after, before)).toBe('No longer broken: One writer at a time.')
+  expect(describeViolationChanges(after, before, true)).toBe('Not broken yet: One writer at a time.')
+})
+
+async function getRoleAnnouncements(id: string, untilMs: number): Promise<readonly string[]> {
+  const scenario = await loadScenario(id)
+  const { timeline } = Run.create(scenario, await loadProtocol(scenario.protocol))
+  timeline.advanceTo(untilMs * 1000)
+  return timeline.trace.flatMap((event) => (event.kind === 'state' ? describeRoleChange(event, timeline) : []))
+}
+
+test("announces a server's new role with its stage label", async () => {
+  expect((await getRoleAnnouncements('F1', 200)).slice(0, 2)).toEqual(['S5: candidate.', 'S5: leader.'])
+  expect((await getRoleAnnouncements('G2', 1)).slice(0, 3)).toEqual(['S1: replica.', 'S2: replica.', 'S3: replica.'])
+})
+
+test('announces nothing for clients or when the label is unchanged', async () => {
+  const [, , , ...later] = await getRoleAnnouncements('G2', 3000)
+  expect(later.length).toBeGreaterThan(5)
+  expect(later.join('')).toBe('')
+})
