@@ -1,6 +1,6 @@
 import type { World } from '../../src/core/engine/world.ts'
-import { fitted, textWidth, valueIn } from '../../src/ui/stage/draw/text-measure.ts'
-import { wrapped } from '../../src/ui/stage/draw/wrap.ts'
+import { truncateToWidth, textWidth, abbreviateToWidth } from '../../src/ui/stage/draw/text-measure.ts'
+import { wrapText } from '../../src/ui/stage/draw/wrap-text.ts'
 import { usesRingLayout } from '../../src/view-model/scene/layout/ring-threshold.ts'
 import { fitNodesToStage } from '../../src/view-model/scene/layout/fit-to-stage.ts'
 import { layOutSmallCluster, applyPartitionToLayout } from '../../src/view-model/scene/layout/stage-layout.ts'
@@ -67,9 +67,9 @@ export async function lookAt(player: Player, breathe: () => Promise<void>): Prom
         plan.nodes.map(({ name }) => name),
       ]),
     )) {
-      fitted(text, 14, 80)
-      valueIn(text, 14, 80, 'mono')
-      wrapped(text, (line) => textWidth(line, 14) <= 80, 3)
+      truncateToWidth(text, 14, 80)
+      abbreviateToWidth(text, 14, 80, 'mono')
+      wrapText(text, (line) => textWidth(line, 14) <= 80, 3)
     }
     await breathe()
   }

@@ -6,7 +6,7 @@ import { useRole } from '../../features/classroom/state.ts'
 import type { SubmitFormProps } from '../../features/lecture/exercise/SubmitForm.tsx'
 
 const Library = lazyComponent(() => import('./LibraryDrawer.tsx'), 'LibraryDrawer')
-const Faults = lazyComponent(() => import('../../ui/stage/menu/Faults.tsx'), 'Faults')
+const Faults = lazyComponent(() => import('../../ui/stage/menu/FaultsPanel.tsx'), 'FaultsPanel')
 const ManyPanel = lazyComponent(() => import('../../features/batch/BatchPanel.tsx'), 'BatchPanel')
 const RunsPanel = lazyComponent(() => import('../../features/runs/RunsPanel.tsx'), 'RunsPanel')
 const ComparePanel = lazyComponent(() => import('../../features/runs/compare/ComparePanel.tsx'), 'ComparePanel')

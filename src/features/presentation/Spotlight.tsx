@@ -1,9 +1,9 @@
 import { useEffect, useId, useRef, useState } from 'react'
 import { useDismiss } from '../../ui/hooks/useDismiss.ts'
-import { thingOf } from '../../ui/stage/input/hit-test.ts'
+import { getElementTarget } from '../../ui/stage/input/hit-test.ts'
 import { hall } from './state.ts'
 import { strings } from './strings.ts'
-import { chosenNode } from '../../ui/stage/input/chosen-node.ts'
+import { getFocusedOrSelectedNode } from '../../ui/stage/input/focused-node.ts'
 
 const LOOK_EVERY_MS = 100
 const MARGIN = 12
@@ -36,7 +36,7 @@ export function Spotlight() {
   useEffect(() => {
     const look = () =>
       setLit((before) => {
-        const now = litBy(chosenNode()?.id) ?? before
+        const now = litBy(getFocusedOrSelectedNode()?.id) ?? before
         return JSON.stringify(now) === JSON.stringify(before) ? before : now
       })
     look()
@@ -90,7 +90,7 @@ function boxOf(element: Element | null): Box {
 
 function litBy(id: string | undefined): Lit | undefined {
   const elements = [...document.querySelectorAll('.stage .node')].filter((element) => {
-    const thing = thingOf(element)
+    const thing = getElementTarget(element)
     return thing?.kind === 'node' && thing.id === id
   })
   const name = elements[0]?.querySelector('.name')?.textContent

@@ -5,17 +5,17 @@ import { addStopHere } from '../stop-editor/store.ts'
 import { toggleLogs } from '../log-view/show.ts'
 import { hallKeys } from '../presentation/keys.ts'
 import { toggleView } from '../../ui/timeline/views/ViewSwitch.tsx'
-import { actionsFor } from '../../ui/stage/input/actions.ts'
+import { getMenuActions } from '../../ui/stage/input/get-menu-actions.ts'
 import { listenForShortcuts, controlHandlesKey, isTextField } from '../../ui/browser/keyboard-shortcuts.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { deactivateTool, activateTool, applyActiveTool } from '../../ui/stage/tools/active-tool.ts'
-import { keyOf, tools } from '../../ui/stage/tools/tool.ts'
+import { toolShortcuts, faultTools } from '../../ui/stage/tools/fault-tools.ts'
 import { loopHere, loopText, type Edge } from '../../ui/timeline/stepping/loop.ts'
 import { runUntil } from '../../ui/timeline/stepping/runUntil.ts'
 import { stepSignificant } from '../../ui/timeline/stepping/violation.ts'
 import { strings } from './strings.ts'
 import type { StageTarget } from '../../ui/state/stage-target.ts'
-import { chosenNode } from '../../ui/stage/input/chosen-node.ts'
+import { getFocusedOrSelectedNode } from '../../ui/stage/input/focused-node.ts'
 
 /** `turn`: what a clicker's two buttons do. */
 type Turn = (by: 1 | -1) => void
@@ -64,7 +64,9 @@ const letters: Readonly<Record<string, Handler>> = {
     useUi.getState().showToast({ text: strings.loopCleared() })
   },
   ...hallKeys,
-  ...Object.fromEntries(tools.map((tool) => [keyOf[tool], (player: Player) => activateTool(player, tool)])),
+  ...Object.fromEntries(
+    faultTools.map((tool) => [toolShortcuts[tool], (player: Player) => activateTool(player, tool)]),
+  ),
   w: write,
 }
 
@@ -118,10 +120,10 @@ function write(player: Player): void {
   const target = nodeInQuestion(player)
   if (!target) return
   const { plan } = player.run()
-  const action = actionsFor(target, player.world(), plan).find(({ id }) => id === 'op-write')
+  const action = getMenuActions(target, player.world(), plan).find(({ id }) => id === 'op-write')
   if (!action) return
   if (!action.form) {
-    intervene(player, action.line)
+    intervene(player, action.intervention)
     return
   }
   useUi.getState().openMenu(target, middleOfFocus(), action.id)
@@ -139,7 +141,7 @@ function loop(player: Player, edge: Edge): void {
 
 /** To what happens next, or happened last, to the focused or selected node. */
 function stepOfNode(player: Player, by: 1 | -1): void {
-  const node = chosenNode()
+  const node = getFocusedOrSelectedNode()
   if (node) player.step(by, { node: node.id })
   else useUi.getState().showToast({ text: strings.selectNode() })
 }
@@ -147,7 +149,7 @@ function stepOfNode(player: Player, by: 1 | -1): void {
 /** Where none is chosen, the first. */
 function nodeInQuestion(player: Player): Node | undefined {
   const first = player.run().plan.nodes[0]
-  return chosenNode() ?? (first && { kind: 'node', id: first.id })
+  return getFocusedOrSelectedNode() ?? (first && { kind: 'node', id: first.id })
 }
 
 type Node = Extract<StageTarget, { kind: 'node' }>

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { thingAt } from '../../ui/stage/input/hit-test.ts'
+import { findClosestTarget } from '../../ui/stage/input/hit-test.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { formatList, getNodeName, formatTime } from '../../view-model/scene/display-names.ts'
 import type { Player } from '../../runtime/player/player.ts'
@@ -38,7 +38,7 @@ function followPointing(): () => void {
   const point = ({ target }: Event) => {
     // On the way from the message to its line's button, the button stays.
     if (target instanceof Element && target.closest('.page-step')) return
-    const thing = thingAt(target)?.target
+    const thing = findClosestTarget(target)?.target
     const pointed = thing?.kind === 'message' ? thing.messageId : null
     if (pointed !== useShowing.getState().pointed) useShowing.setState({ pointed })
   }

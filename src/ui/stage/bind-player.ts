@@ -2,70 +2,72 @@ import type { Player } from '../../runtime/player/player.ts'
 import { getHiddenNodes } from '../../runtime/player/spoilers.ts'
 import { AtRiskWritesCache } from '../state/at-risk-writes.ts'
 import { subscribeThrottled } from '../state/throttled-subscribe.ts'
-import { watchSize } from './draw/resize-observer.ts'
+import { observeStageSize } from './draw/resize-observer.ts'
 import { StageRenderer } from './draw/stage-renderer.ts'
-import { pageClock } from './draw/motion.ts'
-import { shownOf } from './draw/frame-diff.ts'
+import { browserFrameClock } from './draw/animator.ts'
+import { buildStageFrame } from './draw/frame-diff.ts'
 import { OverlayCache } from './overlay/overlay-cache.ts'
 
-/** A drawing that follows a player. */
-export interface Following {
-  readonly drawing: StageRenderer
-  /** To be called when the size of its type may have changed. */
+export interface StageBinding {
+  readonly renderer: StageRenderer
+  /** Measures the stage again. Call it when the text scale may have changed. */
   readonly measure: () => void
-  /** Leaves the element empty. */
-  readonly stop: () => void
+  /** Unsubscribes and empties the SVG element. */
+  readonly dispose: () => void
 }
 
-/** Draws a player's run into the element, and knows nothing of the page around it. `fail` hears what goes wrong later on. */
-export function follow(svg: SVGSVGElement, player: Player, fail: (error: unknown) => void): Following {
-  const safely =
-    <In extends readonly unknown[], Out>(work: (...given: In) => Out) =>
-    (...given: In): Out | undefined => {
+/** Draws a player's run into `svg` and keeps it up to date. Errors after the first draw go to `onError`. */
+export function bindStageToPlayer(svg: SVGSVGElement, player: Player, onError: (error: unknown) => void): StageBinding {
+  const guarded =
+    <Args extends readonly unknown[], Result>(fn: (...args: Args) => Result) =>
+    (...args: Args): Result | undefined => {
       try {
-        return work(...given)
+        return fn(...args)
       } catch (error) {
-        fail(error)
+        onError(error)
         return undefined
       }
     }
   const reduced = matchMedia('(prefers-reduced-motion: reduce)')
-  const clock = { ...pageClock, request: (step: (now: number) => void) => pageClock.request(safely(step)) }
-  const drawing = new StageRenderer(svg, () => reduced.matches, clock)
-  const dangers = new AtRiskWritesCache(player)
-  const glimpse = new OverlayCache(player, () => redraw())
+  const clock = {
+    ...browserFrameClock,
+    request: (step: (now: number) => void) => browserFrameClock.request(guarded(step)),
+  }
+  const renderer = new StageRenderer(svg, () => reduced.matches, clock)
+  const atRisk = new AtRiskWritesCache(player)
+  const overlayCache = new OverlayCache(player, () => redraw())
 
   const draw = (): void => {
     const { at, moment, status } = player.getState()
     const isPlaying = status === 'playing'
     svg.toggleAttribute('data-resting', !isPlaying)
-    drawing.draw({
-      ...shownOf(player.run(), moment, at),
-      risks: dangers.get(),
+    renderer.draw({
+      ...buildStageFrame(player.run(), moment, at),
+      risks: atRisk.get(),
       hidden: getHiddenNodes(player).nodes,
-      picture: glimpse.now(),
+      overlay: overlayCache.get(),
       isPlaying,
     })
   }
-  const redraw = safely(draw)
+  const redraw = guarded(draw)
 
   draw()
-  const size = watchSize(
+  const size = observeStageSize(
     svg,
-    safely((box) => drawing.resize(box)),
+    guarded((box) => renderer.resize(box)),
   )
-  const stops = [
+  const cleanups = [
     player.onFrame(redraw),
     player.subscribe(redraw),
     subscribeThrottled(
       player,
-      safely(() => dangers.refresh()),
+      guarded(() => atRisk.refresh()),
     ),
     size.stop,
-    () => drawing.dispose(),
+    () => renderer.dispose(),
     () => reduced.removeEventListener('change', redraw),
     () => svg.replaceChildren(),
   ]
   reduced.addEventListener('change', redraw)
-  return { drawing, measure: size.measure, stop: () => stops.forEach((stop) => stop()) }
+  return { renderer, measure: size.measure, dispose: () => cleanups.forEach((cleanup) => cleanup()) }
 }

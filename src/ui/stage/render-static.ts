@@ -3,54 +3,54 @@ import { usesRingLayout } from '../../view-model/scene/layout/ring-threshold.ts'
 import type { StageBox } from '../../view-model/scene/layout/stage-sizes.ts'
 import type { Run } from '../../runtime/run.ts'
 import { getAtRiskWrites } from '../state/at-risk-writes.ts'
-import { keepAnswers } from './draw/answers.ts'
+import { addResponseCards } from './draw/response-cards.ts'
 import { StageRenderer } from './draw/stage-renderer.ts'
-import { shownOf } from './draw/frame-diff.ts'
-import { showClash } from './draw/conflict-line.ts'
-import { hasPicture, loadPicture, pictureAt } from './overlay/registry.ts'
+import { buildStageFrame } from './draw/frame-diff.ts'
+import { drawStaticConflictLine } from './draw/conflict-line.ts'
+import { hasProtocolOverlay, loadProtocolOverlay, getOverlayVisuals } from './overlay/registry.ts'
 
-/** A stage that stands still: what is in its `svg.stage`, and the sizes that the style sheet asks for, as `--u` and `--small`. */
-export interface Still {
+/** A static rendering of the stage: the markup of `svg.stage` and the CSS variables `--u` and `--small`. */
+export interface StaticStage {
   readonly markup: string
   readonly unit: string
   readonly small: string
 }
 
 /**
- * One moment of a run that has been played so far, in a box of so many px. It needs a document, and no layout: the build draws it without a
- * browser. `veil`: it shows nothing of what is lost or broken, nor of these nodes.
+ * Renders one moment of a run that has been simulated up to `at`. Needs a DOM but no layout, so the build can call it
+ * without a browser. `spoilerGuard` hides lost writes, violations and the state of the given nodes.
  */
-export async function drawStill(
+export async function renderStaticStage(
   run: Run,
   at: Micros,
   box: StageBox,
-  veil?: { readonly hidden: ReadonlySet<NodeId> },
-): Promise<Still> {
+  spoilerGuard?: { readonly hidden: ReadonlySet<NodeId> },
+): Promise<StaticStage> {
   const { timeline, plan } = run
   const moment = timeline.momentAt(at)
-  await loadPicture(plan.protocol)
+  await loadProtocolOverlay(plan.protocol)
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
-  const drawing = new StageRenderer(svg, () => true)
-  drawing.resize(box)
-  drawing.draw({
-    ...shownOf(run, moment, at),
-    ...veil,
-    risks: veil ? new Map() : getAtRiskWrites(run, moment),
-    picture: hasPicture(plan.protocol) ? pictureAt(run, moment, at) : undefined,
+  const renderer = new StageRenderer(svg, () => true)
+  renderer.resize(box)
+  renderer.draw({
+    ...buildStageFrame(run, moment, at),
+    ...spoilerGuard,
+    risks: spoilerGuard ? new Map() : getAtRiskWrites(run, moment),
+    overlay: hasProtocolOverlay(plan.protocol) ? getOverlayVisuals(run, moment, at) : undefined,
     isPlaying: false,
   })
-  // The layout of very many nodes has to be loaded: the drawing has asked for it before.
+  // Wait for the ring layout, which the renderer has started to load.
   if (usesRingLayout(plan.nodes.length)) await import('../../view-model/scene/layout/ring-layout.ts')
-  if (!veil) {
-    keepAnswers(drawing)
-    showClash(drawing, run, moment)
+  if (!spoilerGuard) {
+    addResponseCards(renderer)
+    drawStaticConflictLine(renderer, run, moment)
   }
-  drawing.dispose()
-  return stillIn(svg)
+  renderer.dispose()
+  return toStaticStage(svg)
 }
 
-/** Nobody can reach what is in it, and what cannot be seen need not be there. */
-export function stillIn(svg: SVGSVGElement): Still {
+/** Removes hidden elements and interactive attributes from `svg`, and returns its markup. */
+export function toStaticStage(svg: SVGSVGElement): StaticStage {
   for (const element of svg.querySelectorAll('[visibility="hidden"], .overlay, .number, title')) element.remove()
   for (const element of svg.querySelectorAll('*')) {
     for (const name of element.getAttributeNames()) {

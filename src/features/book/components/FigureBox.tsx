@@ -1,5 +1,5 @@
 import { use, type CSSProperties } from 'react'
-import type { Still } from '../../../ui/stage/render-static.ts'
+import type { StaticStage } from '../../../ui/stage/render-static.ts'
 import type { Figure, FigureCaption } from '../../../view-model/essay/figure.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { strings } from '../strings.ts'
@@ -13,7 +13,7 @@ export const stillSizes = {
 } as const
 
 /** A figure's telling moment, and what it says there. */
-export interface KeyMoment extends Readonly<Record<keyof typeof stillSizes, Still>> {
+export interface KeyMoment extends Readonly<Record<keyof typeof stillSizes, StaticStage>> {
   readonly sentence: FigureCaption
 }
 

@@ -1,4 +1,4 @@
-import { mountFigure, type MountedFigure } from '../../../ui/stage/figure/mount.ts'
+import { mountFigure, type MountedFigure } from '../../../ui/stage/figure/mount-figure.ts'
 import { ScenarioError } from '../../../core/engine/errors.ts'
 import type { Figure, FigureCaption } from '../../../view-model/essay/figure.ts'
 import { getAuthoredCaption, getPrecomputedCaption } from '../../../view-model/essay/authored-caption.ts'
@@ -115,9 +115,9 @@ export class FigureView {
     const svg = this.part('svg', '.essay-live')
     const { strip, table } = running.figure
     // What is said of many runs would be untrue of one that was touched.
-    const options = { onAct: table ? undefined : onAct, fail }
+    const options = { onIntervene: table ? undefined : onAct, onError: fail }
     this.stage = strip ? mountStrip(svg, player.run(), strip) : mountFigure(svg, player, options)
-    this.stops = [this.stage.stop, startAnimationLoop(player, fail)]
+    this.stops = [this.stage.unmount, startAnimationLoop(player, fail)]
     if (running.figure.runs === 'live') this.stops.push(subscribeThrottled(player, () => this.look()))
     else this.stops.push(player.onFrame(() => this.showShare()))
     this.box.toggleAttribute('data-awake', true)

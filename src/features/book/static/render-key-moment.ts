@@ -1,4 +1,4 @@
-import { drawStill } from '../../../ui/stage/render-static.ts'
+import { renderStaticStage } from '../../../ui/stage/render-static.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { getInlineElements, getSectionTexts, type Essay } from '../../../view-model/essay/essay.ts'
 import type { Figure } from '../../../view-model/essay/figure.ts'
@@ -30,7 +30,7 @@ export async function tellingOf(figure: Figure, origin: Scenario, { sections }: 
   const { at, moment } = player.getState()
   const { strip } = figure
   const still = async (size: Pick<StageBox, 'width' | 'height'>) =>
-    strip ? stillStrip(run, strip, { ...size, scale: 1 }) : drawStill(run, at, { ...size, scale: 1 })
+    strip ? stillStrip(run, strip, { ...size, scale: 1 }) : renderStaticStage(run, at, { ...size, scale: 1 })
   return {
     sentence: getFigureCaption(figure, {}, run, moment),
     narrow: await still(stillSizes.narrow),

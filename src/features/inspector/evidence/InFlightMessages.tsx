@@ -1,7 +1,7 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { InFlightMessage } from '../../../core/engine/world.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { dropLine } from '../../../ui/stage/input/intervention-builders.ts'
+import { buildMessageDrop } from '../../../ui/stage/input/intervention-builders.ts'
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { formatMessageLabel } from '../../../view-model/scene/protocol-view-cache.ts'
 import { intervene } from '../../../ui/state/intervene.ts'
@@ -52,7 +52,7 @@ function OneFlight({ birth, when, pill }: Shown) {
       <span className="min-w-0 flex-1">
         {way} <span className="text-muted">{when}</span>
       </span>
-      <Button aria-label={strings.dropMessage({ message })} onClick={() => intervene(player, dropLine(birth))}>
+      <Button aria-label={strings.dropMessage({ message })} onClick={() => intervene(player, buildMessageDrop(birth))}>
         {strings.drop()}
       </Button>
       <Button

@@ -1,5 +1,5 @@
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
-import { actionsFor } from '../../../ui/stage/input/actions.ts'
+import { getMenuActions } from '../../../ui/stage/input/get-menu-actions.ts'
 import { intervene } from '../../../ui/state/intervene.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
@@ -104,12 +104,12 @@ function BreakIt({ node, name }: { node: string; name: string }) {
   const openMenu = useUi((ui) => ui.openMenu)
   const target = { kind: 'node', id: node } as const
   const actions = usePlayerSelector(() =>
-    actionsFor(target, player.world(), player.run().plan).filter(({ id }) => OFTEN.has(id)),
+    getMenuActions(target, player.world(), player.run().plan).filter(({ id }) => OFTEN.has(id)),
   )
   return (
     <Section title={strings.breakIt()}>
       <div className="grid grid-cols-2 gap-2">
-        {actions.map(({ id, label, line, form }) => (
+        {actions.map(({ id, label, intervention: line, form }) => (
           <Button
             key={id}
             variant="outline"

@@ -25,13 +25,13 @@ export function ToolPrompt({ tool }: { tool: FaultTool }) {
       text={strings[`${tool}What`]()}
       action={
         <Button variant="outline" onClick={() => deactivateTool(player)}>
-          {strings.putBack()} {!isTouched && <span className="text-13 text-muted">{strings.escape()}</span>}
+          {strings.cancelTool()} {!isTouched && <span className="text-13 text-muted">{strings.escape()}</span>}
         </Button>
       }
     >
       <p className="said-why">
         {isIdle && tool === 'drop'
-          ? strings.nothingSent()
+          ? strings.noMessagesInFlight()
           : isIdle && tool === 'cut'
             ? strings[hasLinks(player.run().plan) ? 'cutHiddenLinks' : 'noLinks']()
             : strings[`${tool}${isTouched ? 'ByTouch' : 'How'}`]()}

@@ -1,4 +1,4 @@
-import { drawStill } from '../../../ui/stage/render-static.ts'
+import { renderStaticStage } from '../../../ui/stage/render-static.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import { Run } from '../../../runtime/run.ts'
 import { thumbnail, type Thumbnail } from './thumbnail.ts'
@@ -12,7 +12,7 @@ import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 export function thumbnailOf(run: Run): Promise<Thumbnail> {
   const at = questionAt(run)
   const veil = run.plan.scenario.beats?.find(({ hides, atMs }) => hides && msToMicros(atMs) <= at)
-  return drawStill(run, at, { ...thumbnail, scale: 1 }, { hidden: new Set(veil?.hides) })
+  return renderStaticStage(run, at, { ...thumbnail, scale: 1 }, { hidden: new Set(veil?.hides) })
 }
 
 /** Where nobody is asked anything, at the stop in the middle; without any, in the middle of the run. */

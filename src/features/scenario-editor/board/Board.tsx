@@ -12,11 +12,11 @@ import { BoardDrawing } from './drawing.ts'
 import { listenToHands, type Hands } from './pointer-input.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
-import { EntryMenu } from '../../../ui/stage/menu/EntryMenu.tsx'
+import { ContextMenu } from '../../../ui/stage/menu/ContextMenu.tsx'
 import { entriesFor, linkEntriesOf } from './menu-entries.ts'
-import { watchSize } from '../../../ui/stage/draw/resize-observer.ts'
-import { middleOf } from '../../../ui/stage/input/pointer.ts'
-import { thingOf } from '../../../ui/stage/input/hit-test.ts'
+import { observeStageSize } from '../../../ui/stage/draw/resize-observer.ts'
+import { getElementCenter } from '../../../ui/stage/input/pointer.ts'
+import { getElementTarget } from '../../../ui/stage/input/hit-test.ts'
 
 const handsOf = (acts: Acts): Hands => ({
   ...acts,
@@ -35,7 +35,7 @@ export function Board({ run }: { run: Run }) {
     const { current } = svg
     if (!current) return undefined
     const board = new BoardDrawing(current)
-    const size = watchSize(current, (box) => board.resize(box))
+    const size = observeStageSize(current, (box) => board.resize(box))
     setDrawing(board)
     return () => {
       size.stop()
@@ -89,7 +89,7 @@ function BoardMenu({ plan, acts }: BoardMenuProps) {
   const { place, anchor, isLinking } = menu
   const strangers = isLinking && place.kind === 'node' ? linkEntriesOf(place.id, plan, acts) : []
   return (
-    <EntryMenu
+    <ContextMenu
       key={JSON.stringify(menu)}
       anchor={anchor}
       title={titleOf(place, plan)}
@@ -145,7 +145,7 @@ function listenToKeys(svg: SVGSVGElement, drawing: BoardDrawing, hands: Hands): 
 
   function onKey(event: KeyboardEvent): void {
     const element = document.activeElement
-    const thing = element ? thingOf(element) : undefined
+    const thing = element ? getElementTarget(element) : undefined
     if (!element || (thing?.kind !== 'node' && thing?.kind !== 'link')) return
     if (event.ctrlKey || event.metaKey || event.altKey) return
     const way = ways[event.key]
@@ -158,7 +158,7 @@ function listenToKeys(svg: SVGSVGElement, drawing: BoardDrawing, hands: Hands): 
       }
     } else if (event.key === 'Enter' || event.key === ' ') {
       if (thing.kind === 'node') hands.select(thing.id)
-      hands.openMenu(thing, middleOf(element))
+      hands.openMenu(thing, getElementCenter(element))
     } else if (event.key === 'Delete' || event.key === 'Backspace') {
       neighbourOf(element)?.focus()
       if (thing.kind === 'node') hands.remove(thing.id)
@@ -172,7 +172,7 @@ function listenToKeys(svg: SVGSVGElement, drawing: BoardDrawing, hands: Hands): 
   svg.addEventListener(
     'focusin',
     ({ target }) => {
-      const thing = target instanceof Element ? thingOf(target) : undefined
+      const thing = target instanceof Element ? getElementTarget(target) : undefined
       if (thing?.kind === 'node') drawing.point(thing.id)
     },
     { signal },

@@ -10,11 +10,11 @@ import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { WriteRisks } from '../../../view-model/scene/node-storage.ts'
 import { buildScene, type Scene, type SceneNode } from '../../../view-model/scene/scene.ts'
 import { SvgNode } from '../../../ui/stage/draw/svg-node.ts'
-import { placeOfHandle } from '../../../ui/stage/draw/details.ts'
-import { Handle } from '../../../ui/stage/input/menu-button.ts'
-import { Links } from '../../../ui/stage/draw/links.ts'
-import { Motion } from '../../../ui/stage/draw/motion.ts'
-import { Nodes } from '../../../ui/stage/draw/nodes.ts'
+import { getRingMenuButtonPosition } from '../../../ui/stage/draw/ring-details.ts'
+import { MenuButton } from '../../../ui/stage/input/menu-button.ts'
+import { LinkLayer } from '../../../ui/stage/draw/link-layer.ts'
+import { Animator } from '../../../ui/stage/draw/animator.ts'
+import { NodeLayer } from '../../../ui/stage/draw/node-layer.ts'
 import type { At } from '../edits/listed.ts'
 import { strings } from '../strings.ts'
 import { getPlannedLink, type Plan } from '../../../core/engine/plan.ts'
@@ -31,11 +31,11 @@ const nobody: WriteRisks = new Map()
 
 /** The cluster as it will stand on the stage when its run begins, with the things of the stage itself. */
 export class BoardDrawing {
-  readonly nodes: Nodes
-  readonly links: Links
-  readonly menu: Handle
+  readonly nodes: NodeLayer
+  readonly links: LinkLayer
+  readonly menu: MenuButton
   /** From here a link is drawn to another node. */
-  readonly sign: Handle
+  readonly sign: MenuButton
   private readonly svg: SVGSVGElement
   private readonly wire: SvgNode<'line'>
   private box: StageBox | undefined
@@ -55,13 +55,13 @@ export class BoardDrawing {
       return brush
     }
     const [wires, signs, under] = [layer('wires'), layer('signs'), layer('under')]
-    this.links = new Links(wires, signs)
+    this.links = new LinkLayer(wires, signs)
     this.wire = wires.add('line', 'new-wire').show(false)
     // In a drawing board nothing happens.
-    this.nodes = new Nodes(layer('nodes'), under, () => new Motion(() => true))
+    this.nodes = new NodeLayer(layer('nodes'), under, () => new Animator(() => true))
     const overlay = layer('overlay')
-    this.menu = new Handle(overlay)
-    this.sign = new Handle(overlay, signPath, (node) => strings.linkFrom({ node }))
+    this.menu = new MenuButton(overlay)
+    this.sign = new MenuButton(overlay, signPath, (node) => strings.linkFrom({ node }))
   }
 
   resize(box: StageBox): void {
@@ -79,14 +79,14 @@ export class BoardDrawing {
 
   select(id: NodeId | undefined): void {
     for (const element of this.nodes.elements()) element.removeAttribute('data-selected')
-    if (id !== undefined) this.nodes.elementOf(id)?.setAttribute('data-selected', 'true')
+    if (id !== undefined) this.nodes.getElement(id)?.setAttribute('data-selected', 'true')
     this.point(id)
   }
 
   /** Beside this node are its menu's sign and the sign from which links are drawn. */
   point(id: NodeId | undefined): void {
     this.pointed = id
-    this.nodes.point(id === undefined ? [] : [id])
+    this.nodes.setHovered(id === undefined ? [] : [id])
     this.placeSigns()
   }
 
@@ -110,7 +110,7 @@ export class BoardDrawing {
     if (!start || !to) return
     const end = target !== undefined && target !== from ? (this.places().get(target) ?? to) : to
     this.wire.setAll({ x1: start.x, y1: start.y, x2: end.x, y2: end.y })
-    if (target !== from && target !== undefined) this.nodes.elementOf(target)?.toggleAttribute('data-aimed', true)
+    if (target !== from && target !== undefined) this.nodes.getElement(target)?.toggleAttribute('data-aimed', true)
   }
 
   nodeAt(point: Point): NodeId | undefined {
@@ -188,7 +188,9 @@ export class BoardDrawing {
     const { name } = node.model
     const berth = layout.ringSlots?.get(pointed)
     const away = layout.sizes.radius * 0.72 + 9 * layout.sizes.unit
-    const below = berth ? placeOfHandle(place, berth, layout.sizes) : { x: place.x + away, y: place.y + away }
+    const below = berth
+      ? getRingMenuButtonPosition(place, berth, layout.sizes)
+      : { x: place.x + away, y: place.y + away }
     const above = { x: place.x + (below.y - place.y), y: place.y - (below.x - place.x) }
     const target = { kind: 'node', id: pointed } as const
     this.menu.show(target, name, below.x, below.y)

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import { middleOf } from '../../../ui/stage/input/pointer.ts'
-import { thingAt } from '../../../ui/stage/input/hit-test.ts'
+import { getElementCenter } from '../../../ui/stage/input/pointer.ts'
+import { findClosestTarget } from '../../../ui/stage/input/hit-test.ts'
 import type { Pointed } from '../state.ts'
 import type { Acts } from './commands.ts'
 import type { BoardDrawing } from './drawing.ts'
@@ -40,7 +40,7 @@ export function listenToHands(svg: SVGSVGElement, drawing: BoardDrawing, hands: 
     return { x: clientX - left, y: clientY - top }
   }
   const placeOf = (event: MouseEvent): Pointed => {
-    const target = thingAt(event.target)?.target
+    const target = findClosestTarget(event.target)?.target
     if (target?.kind === 'node' || target?.kind === 'link') return target
     return { kind: 'ground', at: drawing.shareOf(inBoard(event)) }
   }
@@ -58,7 +58,7 @@ export function listenToHands(svg: SVGSVGElement, drawing: BoardDrawing, hands: 
     const place = placeOf(event)
     const client = { x: event.clientX, y: event.clientY }
     const byTouch = event.pointerType !== 'mouse'
-    const isLinking = drawing.sign.isAt(event.target)
+    const isLinking = drawing.sign.contains(event.target)
     press = { id: event.pointerId, from: client, place, byTouch, isLinking, hasMoved: false }
     if (!byTouch) return
     longPress = window.setTimeout(() => {
@@ -96,7 +96,7 @@ export function listenToHands(svg: SVGSVGElement, drawing: BoardDrawing, hands: 
       return
     }
     if (!hasMoved) {
-      if (isLinking || drawing.menu.isAt(event.target)) return hands.openMenu(place, client, isLinking)
+      if (isLinking || drawing.menu.contains(event.target)) return hands.openMenu(place, client, isLinking)
       hands.select(place.id)
       if (byTouch) drawing.point(place.id)
       return
@@ -111,24 +111,24 @@ export function listenToHands(svg: SVGSVGElement, drawing: BoardDrawing, hands: 
   svg.addEventListener('touchend', (event) => event.preventDefault(), { signal: stop.signal, passive: false })
   // A click without a press comes from a screen reader or a voice.
   on('click', (event) => {
-    const { element, target } = (event.detail === 0 && thingAt(event.target)) || {}
+    const { element, target } = (event.detail === 0 && findClosestTarget(event.target)) || {}
     if (element && (target?.kind === 'node' || target?.kind === 'link'))
-      hands.openMenu(target, middleOf(element), drawing.sign.isAt(event.target))
+      hands.openMenu(target, getElementCenter(element), drawing.sign.contains(event.target))
   })
 
   on('contextmenu', (event) => {
     event.preventDefault()
     const place = placeOf(event)
     end()
-    const thing = thingAt(event.target)
+    const thing = findClosestTarget(event.target)
     const isByKey = event.clientX === 0 && event.clientY === 0
-    const client = isByKey && thing ? middleOf(thing.element) : { x: event.clientX, y: event.clientY }
+    const client = isByKey && thing ? getElementCenter(thing.element) : { x: event.clientX, y: event.clientY }
     hands.openMenu(place, client)
   })
 
   on('pointerover', (event) => {
     if (press || event.pointerType !== 'mouse') return
-    const target = thingAt(event.target)?.target
+    const target = findClosestTarget(event.target)?.target
     if (target?.kind === 'node') drawing.point(target.id)
   })
 

@@ -6,18 +6,18 @@ import { paletteOf, type Palette } from '../../../ui/timeline/spacetime/palette.
 import { escapeHtml } from '../../../ui/browser/escape-html.ts'
 import { getEmbeddedFontCss } from '../../../ui/browser/embedded-fonts.ts'
 import { getAtRiskWrites } from '../../../ui/state/at-risk-writes.ts'
-import { keepAnswers } from '../../../ui/stage/draw/answers.ts'
+import { addResponseCards } from '../../../ui/stage/draw/response-cards.ts'
 import { FaultEffects } from '../../../ui/stage/draw/fault-effects.ts'
 import { StageRenderer } from '../../../ui/stage/draw/stage-renderer.ts'
-import type { Clock } from '../../../ui/stage/draw/motion.ts'
-import { shownOf } from '../../../ui/stage/draw/frame-diff.ts'
-import { hasPicture, loadPicture, pictureAt } from '../../../ui/stage/overlay/registry.ts'
+import type { FrameClock } from '../../../ui/stage/draw/animator.ts'
+import { buildStageFrame } from '../../../ui/stage/draw/frame-diff.ts'
+import { hasProtocolOverlay, loadProtocolOverlay, getOverlayVisuals } from '../../../ui/stage/overlay/registry.ts'
 import { serialised } from './serialise.ts'
 import './pictures.css'
 import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { getCaption } from '../../../view-model/narration/caption.ts'
-import { fitted, textWidth } from '../../../ui/stage/draw/text-measure.ts'
-import { wrapped } from '../../../ui/stage/draw/wrap.ts'
+import { truncateToWidth, textWidth } from '../../../ui/stage/draw/text-measure.ts'
+import { wrapText } from '../../../ui/stage/draw/wrap-text.ts'
 import { sizes, type Look } from './frames.ts'
 
 /** Of type, against a laptop's: pictures are looked at small, or from afar. */
@@ -41,12 +41,12 @@ export class OffscreenStage {
   private readonly fonts: string
 
   /** `clock`: what movements go by; left out, the page's. */
-  static async open(subject: Subject, look: Look, clock?: Clock): Promise<OffscreenStage> {
+  static async open(subject: Subject, look: Look, clock?: FrameClock): Promise<OffscreenStage> {
     const fonts = await getEmbeddedFontCss()
     return new OffscreenStage(subject, look, fonts, clock)
   }
 
-  private constructor(subject: Subject, { size, theme }: Look, fonts: string, clock: Clock | undefined) {
+  private constructor(subject: Subject, { size, theme }: Look, fonts: string, clock: FrameClock | undefined) {
     this.subject = subject
     this.fonts = fonts
     this.palette = paletteOf(theme)
@@ -63,8 +63,8 @@ export class OffscreenStage {
     box.append(svg)
     document.body.append(box)
     this.drawing = new StageRenderer(svg, () => false, clock)
-    this.drawing.blows = new FaultEffects(this.drawing)
-    keepAnswers(this.drawing)
+    this.drawing.faultEffects = new FaultEffects(this.drawing)
+    addResponseCards(this.drawing)
     this.drawing.resize({ width, height: height - LEGEND_PX, scale: TYPE_SCALE })
   }
 
@@ -74,11 +74,11 @@ export class OffscreenStage {
     const { run, isVeiled } = subject
     const { plan } = run
     svg.toggleAttribute('data-resting', isResting)
-    await loadPicture(plan.protocol)
+    await loadProtocolOverlay(plan.protocol)
     this.drawing.draw({
-      ...shownOf(run, moment, at),
+      ...buildStageFrame(run, moment, at),
       risks: isVeiled ? new Map() : getAtRiskWrites(run, moment),
-      picture: hasPicture(plan.protocol) ? pictureAt(run, moment, at) : undefined,
+      overlay: hasProtocolOverlay(plan.protocol) ? getOverlayVisuals(run, moment, at) : undefined,
       isPlaying: !isResting,
     })
     // The layout of very many nodes loads when it is first asked for, just now: by then it is there, and drawn.
@@ -121,8 +121,8 @@ function legendOf(run: Run, moment: Moment, { width, y, palette }: Placed): stri
   const { tone, text } = getCaption(run, moment)
   const room = width - 2 * MARGIN_PX
   const time = formatTime(moment.at, plan)
-  const title = fitted(translate(plan.scenario.title), TITLE_PX, room - textWidth(time, TITLE_PX) - MARGIN_PX)
-  const lines = wrapped(text, (line) => textWidth(line, CAPTION_PX) <= room, CAPTION_LINES)
+  const title = truncateToWidth(translate(plan.scenario.title), TITLE_PX, room - textWidth(time, TITLE_PX) - MARGIN_PX)
+  const lines = wrapText(text, (line) => textWidth(line, CAPTION_PX) <= room, CAPTION_LINES)
 
   const isRtl = document.documentElement.dir === 'rtl'
   const [start, end] = isRtl ? [width - MARGIN_PX, MARGIN_PX] : [MARGIN_PX, width - MARGIN_PX]

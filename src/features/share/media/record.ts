@@ -6,7 +6,7 @@ import { create } from 'zustand'
 import { loadSvgImage, downloadBlob } from '../../../ui/browser/download.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
-import type { Clock } from '../../../ui/stage/draw/motion.ts'
+import type { FrameClock } from '../../../ui/stage/draw/animator.ts'
 
 interface Order extends Subject {
   readonly stretch: LoopInterval
@@ -96,7 +96,7 @@ export function cancel(): void {
 }
 
 /** The time of a film: it goes on by one shot at a time, however long the shot takes to draw. */
-export class FilmClock implements Clock {
+export class FilmClock implements FrameClock {
   private time = 0
   private requests = 0
   private readonly waiting = new Map<number, (now: number) => void>()

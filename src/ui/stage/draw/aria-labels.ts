@@ -1,17 +1,22 @@
 import type { SvgNode } from './svg-node.ts'
 import { strings } from './strings.ts'
 
-type Kind = 'server' | 'client' | 'link' | 'message' | 'region'
+type ElementKind = 'server' | 'client' | 'link' | 'message' | 'region'
 
-/** What a screen reader calls a thing of the stage, and what pressing it does: in a figure there are no menus. */
-export function pressedText({ node }: SvgNode, kind: Kind, thing: string): string {
+/** Returns the accessible name of a stage element, including what pressing it does. Essay figures have no menus. */
+export function getAriaLabel({ node }: SvgNode, kind: ElementKind, thing: string): string {
   const figure = node.closest('svg')?.dataset['figure']
   if (figure === undefined) {
     if (kind === 'region') return strings.region({ name: thing })
     return kind === 'message' ? strings.message({ message: thing }) : strings.nodeOrLink({ thing })
   }
   if (figure === 'seen' || kind === 'client') return thing
-  return { server: strings.kills, link: strings.cuts, region: strings.cuts, message: strings.drops }[kind]({
+  return {
+    server: strings.figureServer,
+    link: strings.figureLink,
+    region: strings.figureLink,
+    message: strings.figureMessage,
+  }[kind]({
     thing,
   })
 }

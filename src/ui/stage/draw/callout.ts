@@ -13,177 +13,202 @@ import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { SceneNode } from '../../../view-model/scene/scene.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { useUi, type Callout } from '../../state/ui-store.ts'
-import { SvgNode, rounded } from './svg-node.ts'
+import { SvgNode, roundToTenth } from './svg-node.ts'
 import type { StageRenderer } from './stage-renderer.ts'
-import { fitted, textWidth } from './text-measure.ts'
-import { wrapped } from './wrap.ts'
+import { truncateToWidth, textWidth } from './text-measure.ts'
+import { wrapText } from './wrap-text.ts'
 
-/** What was predicted and what came of it, beside what decided it. Comes right after the first paint. Returns how to take it away. */
-export function callOut(drawing: StageRenderer, player: Player): () => void {
-  const bubble = new Bubble(drawing.calls)
-  const tell = (): void => {
+/** Draws the UI store's callout, which compares predictions with the outcome. Returns a cleanup function. */
+export function attachCallout(renderer: StageRenderer, player: Player): () => void {
+  const bubble = new Bubble(renderer.calloutLayer)
+  const sync = (): void => {
     const { callout } = useUi.getState()
     const { runs, shown } = player.getState()
-    if (bubble.say(callout?.run === runs[shown]?.id ? callout : null)) drawing.paint()
+    if (bubble.setCallout(callout?.run === runs[shown]?.id ? callout : null)) renderer.paint()
   }
-  drawing.bring((nodes, layout, ink) => bubble.draw(nodes, layout, ink))
-  tell()
-  const stops = [
-    player.subscribe(tell),
+  renderer.addDrawHook((nodes, layout, occupied) => bubble.draw(nodes, layout, occupied))
+  sync()
+  const cleanups = [
+    player.subscribe(sync),
     useUi.subscribe((ui, before) => {
-      if (ui.callout !== before.callout) tell()
+      if (ui.callout !== before.callout) sync()
     }),
   ]
   return () => {
-    for (const stop of stops) stop()
+    for (const cleanup of cleanups) cleanup()
   }
 }
 
-/** On a laptop; a projector's is 24, which the last row reads. */
-const TYPE_PX = 15
-/** On a phone. */
+/** Callout font size at scale 1. On a projector it scales to 24 px. */
+const FONT_PX = 15
 const NARROW_PX = 500
-const NARROW_TYPE_PX = 14
-/** On a stage that is lower than this, as within another page. */
-const LOW_PX = 160
-const LOW_TYPE_PX = 13
-/** On one that is lower still it would hide what it is about; the band says the same. */
-const LEAST_PX = 120
-const LEADING = 1.32
-const MOST_LINES = 3
-/** How wide its text may be, in its type: as it is liked best, and where there is less room above or beside. */
-const WIDTHS = [17, 25, 12, 40]
+const NARROW_FONT_PX = 14
+const SHORT_PX = 160
+const SHORT_FONT_PX = 13
+/** Below this height the callout is not drawn, because it would cover its target. The caption has the same text. */
+const MIN_HEIGHT_PX = 120
+const LINE_SPACING = 1.32
+const MAX_LINES = 3
+/** Text widths to try: the preferred one first, then alternatives for tight spaces. */
+const WIDTHS_EM = [17, 25, 12, 40]
 const TICK = 'M-4.5,0.3 L-1.3,3.5 L4.8,-3.3'
 const CROSS = 'M-4,-4 L4,4 M-4,4 L4,-4'
 
-interface Shape extends CalloutSize {
-  readonly lines: readonly { readonly text: string; readonly sign: 'tick' | 'cross' | undefined }[]
+interface BubbleShape extends CalloutSize {
+  readonly lines: readonly { readonly text: string; readonly icon: 'tick' | 'cross' | undefined }[]
 }
 
 class Bubble {
   private readonly group: SvgNode<'g'>
-  private readonly tie: SvgNode<'line'>
+  private readonly connector: SvgNode<'line'>
   private readonly end: SvgNode<'circle'>
   private readonly box: SvgNode<'rect'>
-  private readonly rows: { readonly sign: SvgNode<'path'>; readonly text: SvgNode<'text'> }[] = []
+  private readonly rows: { readonly icon: SvgNode<'path'>; readonly text: SvgNode<'text'> }[] = []
   private callout: Callout | null = null
   private covered: readonly Occupancy[] = []
   private layout: StageLayout | undefined
 
   constructor(layer: SvgNode) {
-    // The band under the stage says the same, to everybody.
+    // Screen readers get the same text from the caption.
     this.group = layer.add('g', 'callout').set('aria-hidden', 'true').show(false)
-    this.tie = this.group.add('line', 'tie')
+    this.connector = this.group.add('line', 'tie')
     this.end = this.group.add('circle', 'end')
     this.box = this.group.add('rect', 'box')
   }
 
-  /** Whether that is news. */
-  say(callout: Callout | null): boolean {
+  /** Returns whether the callout changed. */
+  setCallout(callout: Callout | null): boolean {
     if (callout === this.callout) return false
     this.callout = callout
     this.layout = undefined
     return true
   }
 
-  /** Another layout gives it another place; whatever else is drawn, it stays where it is. Returns what it covers. */
-  draw(nodes: readonly SceneNode[], layout: StageLayout, ink: readonly Occupancy[]): readonly Occupancy[] {
-    if (layout !== this.layout) this.covered = this.place(nodes, layout, ink)
-    // While nodes glide, what is in its way is not yet where it will be.
-    this.layout = nodes.every(({ model: look, y }) => layout.positions.get(look.id)?.y === y) ? layout : undefined
+  /** Draws the callout, moving it only when the layout changes. Returns the area that it covers. */
+  draw(nodes: readonly SceneNode[], layout: StageLayout, occupied: readonly Occupancy[]): readonly Occupancy[] {
+    if (layout !== this.layout) this.covered = this.layOut(nodes, layout, occupied)
+    // Do not cache the position while nodes are still moving.
+    this.layout = nodes.every(({ model, y }) => layout.positions.get(model.id)?.y === y) ? layout : undefined
     return this.covered
   }
 
-  private place(nodes: readonly SceneNode[], layout: StageLayout, ink: readonly Occupancy[]): readonly Occupancy[] {
+  private layOut(
+    nodes: readonly SceneNode[],
+    layout: StageLayout,
+    occupied: readonly Occupancy[],
+  ): readonly Occupancy[] {
     const { callout } = this
-    const subject = callout && subjectOf(callout.at, nodes, layout)
+    const target = callout && getCalloutTarget(callout.at, nodes, layout)
     this.group.show(false)
-    if (!subject || layout.box.height < LEAST_PX * layout.box.scale) return []
+    if (!target || layout.box.height < MIN_HEIGHT_PX * layout.box.scale) return []
     const { box } = layout
-    const px = typeFor(box) * box.scale
-    const shapes = shapesOf(callout, px, box.width)
-    const ground = { bounds: getStageBounds(box), obstacles: inTheWay(nodes, layout, ink), lineHeight: px * LEADING }
-    const placed = placeCallout(subject, shapes, ground)
+    const px = getFontSize(box) * box.scale
+    const shapes = getBubbleShapes(callout, px, box.width)
+    const surroundings = {
+      bounds: getStageBounds(box),
+      obstacles: getObstacles(nodes, layout, occupied),
+      lineHeight: px * LINE_SPACING,
+    }
+    const placed = placeCallout(target, shapes, surroundings)
     const shape = placed && shapes[placed.sizeIndex]
     if (!shape) return []
     const { rect, from, to } = placed
     this.group.show(true)
-    this.tie.setAll({ x1: rounded(from.x), y1: rounded(from.y), x2: rounded(to.x), y2: rounded(to.y) })
-    this.end.setAll({ cx: rounded(to.x), cy: rounded(to.y), r: rounded(px * 0.22) })
+    this.connector.setAll({
+      x1: roundToTenth(from.x),
+      y1: roundToTenth(from.y),
+      x2: roundToTenth(to.x),
+      y2: roundToTenth(to.y),
+    })
+    this.end.setAll({ cx: roundToTenth(to.x), cy: roundToTenth(to.y), r: roundToTenth(px * 0.22) })
     const { width, height } = shape
-    this.box.setAll({ x: rounded(rect.left), y: rounded(rect.top), width, height, rx: rounded(px * 0.5) })
-    this.write(shape, rect.left, rect.top, px)
+    this.box.setAll({
+      x: roundToTenth(rect.left),
+      y: roundToTenth(rect.top),
+      width,
+      height,
+      rx: roundToTenth(px * 0.5),
+    })
+    this.drawLines(shape, rect.left, rect.top, px)
     return [rect]
   }
 
-  private write({ lines }: Shape, left: number, top: number, px: number): void {
+  private drawLines({ lines }: BubbleShape, left: number, top: number, px: number): void {
     while (this.rows.length < lines.length) {
-      this.rows.push({ sign: this.group.add('path', 'sign'), text: this.group.add('text', 'line') })
+      this.rows.push({ icon: this.group.add('path', 'sign'), text: this.group.add('text', 'line') })
     }
-    for (const [i, { sign, text }] of this.rows.entries()) {
+    for (const [i, { icon, text }] of this.rows.entries()) {
       const line = lines[i]
-      const y = top + padding(px) + px * LEADING * (i + 0.5)
-      sign.show(line?.sign !== undefined)
+      const y = top + padding(px) + px * LINE_SPACING * (i + 0.5)
+      icon.show(line?.icon !== undefined)
       text.show(line !== undefined)
       if (!line) continue
-      text.setAll({ x: rounded(left + inset(px)), y: rounded(y + px * 0.34), 'font-size': px }).setText(line.text)
-      if (!line.sign) continue
-      sign.setAll({ 'data-sign': line.sign, d: line.sign === 'tick' ? TICK : CROSS })
-      const at = `translate(${rounded(left + px * 1.15)},${rounded(y)}) scale(${rounded(px / 10)})`
-      sign.set('transform', at)
+      text
+        .setAll({ x: roundToTenth(left + inset(px)), y: roundToTenth(y + px * 0.34), 'font-size': px })
+        .setText(line.text)
+      if (!line.icon) continue
+      icon.setAll({ 'data-sign': line.icon, d: line.icon === 'tick' ? TICK : CROSS })
+      const at = `translate(${roundToTenth(left + px * 1.15)},${roundToTenth(y)}) scale(${roundToTenth(px / 10)})`
+      icon.set('transform', at)
     }
   }
 }
 
-const typeFor = ({ width, height, scale }: StageBox): number =>
-  height < LOW_PX * scale ? LOW_TYPE_PX : width < NARROW_PX * scale ? NARROW_TYPE_PX : TYPE_PX
+const getFontSize = ({ width, height, scale }: StageBox): number =>
+  height < SHORT_PX * scale ? SHORT_FONT_PX : width < NARROW_PX * scale ? NARROW_FONT_PX : FONT_PX
 
 const padding = (px: number): number => px * 0.5
-/** Before its words: the sign. */
 const inset = (px: number): number => px * 2.05
 
-/** A disc, or the middle of a link. Undefined: it is not on this stage. */
-function subjectOf([a, b]: Callout['at'], nodes: readonly SceneNode[], layout: StageLayout): CalloutTarget | undefined {
-  const node = nodes.find(({ model: look }) => look.id === a)?.model
-  const place = node && layout.positions.get(node.id)
-  if (!place) return undefined
+/** Returns the node or link midpoint that the callout points at, or `undefined` if it is not on the stage. */
+function getCalloutTarget(
+  [a, b]: Callout['at'],
+  nodes: readonly SceneNode[],
+  layout: StageLayout,
+): CalloutTarget | undefined {
+  const node = nodes.find(({ model }) => model.id === a)?.model
+  const position = node && layout.positions.get(node.id)
+  if (!position) return undefined
   const { radius, client, unit } = layout.sizes
-  if (b === undefined) return { ...place, radius: (node.client ? client : radius) + 13 * unit }
+  if (b === undefined) return { ...position, radius: (node.client ? client : radius) + 13 * unit }
   const other = layout.positions.get(b)
-  return other && { ...lerpPoint(place, other, 0.5), radius: 4 * unit }
+  return other && { ...lerpPoint(position, other, 0.5), radius: 4 * unit }
 }
 
-function shapesOf({ lines }: Callout, px: number, stageWidth: number): readonly Shape[] {
-  const most = stageWidth - inset(px) - 2 * px
-  const widths = new Set(WIDTHS.map((width) => Math.min(width * px, most)))
+function getBubbleShapes({ lines }: Callout, px: number, stageWidth: number): readonly BubbleShape[] {
+  const maxWidth = stageWidth - inset(px) - 2 * px
+  const widths = new Set(WIDTHS_EM.map((width) => Math.min(width * px, maxWidth)))
   return [...widths].map((width) => {
-    const shaped = lines.flatMap(({ text, isCorrect: isRight }) =>
-      wrapped(text, (line) => textWidth(line, px) <= width, MOST_LINES).map((line, i) => ({
-        text: fitted(line, px, width),
-        sign: i > 0 ? undefined : isRight ? ('tick' as const) : ('cross' as const),
+    const wrapped = lines.flatMap(({ text, isCorrect }) =>
+      wrapText(text, (line) => textWidth(line, px) <= width, MAX_LINES).map((line, i) => ({
+        text: truncateToWidth(line, px, width),
+        icon: i > 0 ? undefined : isCorrect ? ('tick' as const) : ('cross' as const),
       })),
     )
-    const widest = Math.max(...shaped.map(({ text }) => textWidth(text, px)))
+    const widest = Math.max(...wrapped.map(({ text }) => textWidth(text, px)))
     return {
-      lines: shaped,
+      lines: wrapped,
       width: Math.ceil(inset(px) + widest + px * 0.8),
-      height: Math.ceil(shaped.length * px * LEADING + 2 * padding(px)),
+      height: Math.ceil(wrapped.length * px * LINE_SPACING + 2 * padding(px)),
     }
   })
 }
 
-const WRITTEN = 40
-const KEPT = 4
+const OCCUPIED_WEIGHT = 40
+const RESERVED_WEIGHT = 4
 
-/** What would be missed: all that is there, and less so the rooms in which more may be written while it stays. */
-const inTheWay = (
+/** Returns the areas that a callout should avoid: everything drawn and, with less weight, reserved label slots. */
+const getObstacles = (
   nodes: readonly SceneNode[],
-  { sizes, slots: rooms }: StageLayout,
-  ink: readonly Occupancy[],
+  { sizes, slots }: StageLayout,
+  occupied: readonly Occupancy[],
 ): readonly CalloutObstacle[] => [
-  ...ink.map((rect) => ({ rect, weight: WRITTEN })),
-  ...nodes.flatMap(({ model: look, x, y }) => [
-    { rect: getNodeRect({ x, y, client: look.client }, sizes), weight: sizes.crowded ? WRITTEN : KEPT },
-    ...getSlotRects(rooms.get(look.id), sizes).map((rect) => ({ rect, weight: KEPT })),
+  ...occupied.map((rect) => ({ rect, weight: OCCUPIED_WEIGHT })),
+  ...nodes.flatMap(({ model, x, y }) => [
+    {
+      rect: getNodeRect({ x, y, client: model.client }, sizes),
+      weight: sizes.crowded ? OCCUPIED_WEIGHT : RESERVED_WEIGHT,
+    },
+    ...getSlotRects(slots.get(model.id), sizes).map((rect) => ({ rect, weight: RESERVED_WEIGHT })),
   ]),
 ]

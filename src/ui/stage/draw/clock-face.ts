@@ -1,41 +1,41 @@
 import { interpolateNumber } from 'd3-interpolate'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { SvgNode } from './svg-node.ts'
-import { partOf, type Motion } from './motion.ts'
+import { easedProgress, type Animator } from './animator.ts'
 
 const TURN_MS = 600
 const RADIUS = 12
 
-/** At the lower left of a node whose clock is wrong: its hand, turned from the right time, which is on top. */
+/** A small clock at the lower left of a node with clock skew. The hand points up for zero skew. */
 export class ClockFace {
   private readonly group: SvgNode<'g'>
   private readonly hand: SvgNode<'line'>
-  private readonly motion: Motion
-  private turned = 0
+  private readonly animator: Animator
+  private degrees = 0
 
-  constructor(node: SvgNode, motion: Motion) {
-    this.group = node.later('g', 'clock-face')
+  constructor(node: SvgNode, animator: Animator) {
+    this.group = node.addLazy('g', 'clock-face')
     this.group.add('circle', 'face').set('r', RADIUS)
     this.group.add('line', 'right-time').setAll({ y1: -RADIUS, y2: -RADIUS * 0.6 })
     this.hand = this.group.add('line', 'hand').set('y2', -RADIUS * 0.75)
-    this.motion = motion
+    this.animator = animator
   }
 
-  /** `offset`: ahead of the right time; undefined: it is right. `away`: from the node's middle, both ways. `isLive`: it is turned now. */
-  draw(offset: Micros | undefined, away: number, unit: number, isLive: boolean): void {
-    const next = offset === undefined ? 0 : degreesOf(offset)
-    this.group.show(offset !== undefined).set('transform', `translate(${-away},${away}) scale(${unit})`)
-    if (next === this.turned) return
-    const turn = interpolateNumber(this.turned, next)
-    this.turned = next
-    const paint = (ageMs: number) =>
-      this.hand.set('transform', `rotate(${Math.round(turn(partOf(ageMs, 0, TURN_MS)))})`)
-    if (isLive) return this.motion.run(TURN_MS, paint)
-    this.motion.stop()
+  /** Draws the clock for a skew of `offset`, or hides it. `cornerOffset` is the x and y distance from the node. */
+  draw(offset: Micros | undefined, cornerOffset: number, unit: number, isLive: boolean): void {
+    const next = offset === undefined ? 0 : skewToDegrees(offset)
+    this.group.show(offset !== undefined).set('transform', `translate(${-cornerOffset},${cornerOffset}) scale(${unit})`)
+    if (next === this.degrees) return
+    const interpolate = interpolateNumber(this.degrees, next)
+    this.degrees = next
+    const paint = (elapsedMs: number) =>
+      this.hand.set('transform', `rotate(${Math.round(interpolate(easedProgress(elapsedMs, 0, TURN_MS)))})`)
+    if (isLive) return this.animator.run(TURN_MS, paint)
+    this.animator.stop()
     paint(TURN_MS)
   }
 }
 
-/** Ten times as much turns it a little farther: milliseconds are seen, and hours do not go round. */
-const degreesOf = (offset: Micros): number =>
+/** Maps skew to an angle on a log scale, so that milliseconds are visible and hours do not wrap around. */
+const skewToDegrees = (offset: Micros): number =>
   Math.sign(offset) * Math.min(170, Math.round(24 * Math.log10(1 + Math.abs(offset) / 1000)))

@@ -13,150 +13,153 @@ import type { Run } from '../../../runtime/run.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
 import { ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
 import { subscribeThrottled } from '../../state/throttled-subscribe.ts'
-import { SvgNode, rounded } from './svg-node.ts'
+import { SvgNode, roundToTenth } from './svg-node.ts'
 import type { StageRenderer } from './stage-renderer.ts'
-import { partOf, type Motion } from './motion.ts'
+import { easedProgress, type Animator } from './animator.ts'
 
 const OCTAGON = 'M-6,-14.5 H6 L14.5,-6 V6 L6,14.5 H-6 L-14.5,6 V-6 Z'
 
-type Ends = readonly [NodeId, NodeId]
+type ConflictPair = readonly [NodeId, NodeId]
 
 /**
- * The two who have what cannot both be true, of the promise that broke last: the client that was told OK and the server that let go of its
- * write, or whoever a check names. Undefined: nothing is broken, or nobody has asked yet what will come of it.
+ * Returns the two nodes involved in the latest violation: the client and the server that lost its acknowledged write,
+ * or the nodes that a checker names. Returns `undefined` if nothing is violated, or if the current caption cue of an
+ * authored run is not about a violation.
  */
-export function clashAt(run: Run, moment: Moment): Ends | undefined {
+export function findConflictPair(run: Run, moment: Moment): ConflictPair | undefined {
   const { plan, timeline } = run
   if (!showsConflictLine(plan)) return undefined
   if (isAuthoredRun(plan) && getCues(plan).length > 0 && !cueAt(plan, moment.at)?.isBroken) return undefined
   const { operations, nodes } = timeline.worldAt(moment)
   const clientOf = (op: string) => operations.find((record) => record.op.id === op)?.client
-  const clashes: { readonly at: number; readonly who: readonly (NodeId | undefined)[] }[] = []
+  const conflicts: { readonly at: number; readonly nodeIds: readonly (NodeId | undefined)[] }[] = []
   for (const [op, { lostAt, lostBy }] of run.writeStatusesAt(moment)) {
-    if (lostAt !== undefined && lostBy) clashes.push({ at: lostAt, who: [clientOf(op), lostBy.node] })
+    if (lostAt !== undefined && lostBy) conflicts.push({ at: lostAt, nodeIds: [clientOf(op), lostBy.node] })
   }
   for (const { holds, at = 0, until, again, evidence } of verdictsAt(run, moment)) {
     if (holds !== false || at >= plan.endsAt || until !== undefined) continue
     const first = [...(evidence.nodes ?? []), ...(evidence.operations ?? []).map(clientOf)]
-    clashes.push(again ? { at: again.at, who: again.nodes } : { at, who: first })
+    conflicts.push(again ? { at: again.at, nodeIds: again.nodes } : { at, nodeIds: first })
   }
-  const isThere = new Set(nodes.map(({ state: now }) => now.id))
-  const ends = clashes
+  const present = new Set(nodes.map(({ state }) => state.id))
+  const ends = conflicts
     .toSorted((a, b) => b.at - a.at)
-    .map(({ who }) => [...new Set(who)].filter((id) => id !== undefined && isThere.has(id)))
-    .find((who) => who.length > 1)
-  return ends && ([ends[0], ends[1]] as Ends)
+    .map(({ nodeIds }) => [...new Set(nodeIds)].filter((id) => id !== undefined && present.has(id)))
+    .find((nodeIds) => nodeIds.length > 1)
+  return ends && ([ends[0], ends[1]] as ConflictPair)
 }
 
-/** What a client was told is contradicted by what servers store, whichever of them the thread leads to: so that stays dark. */
-export const gazeAt = (ends: Ends, { plan }: Run): StageFocus => ({
+/** Returns the focus for a conflict. If it involves a client, all servers' data stays undimmed as evidence. */
+export const getConflictFocus = (ends: ConflictPair, { plan }: Run): StageFocus => ({
   nodes: ends,
   stores: plan.nodes.some(({ id, client }) => client && ends.includes(id)),
 })
 
 /**
- * A broken promise is drawn where it breaks: a red thread between the two, with the octagon on it. The run waits until it is drawn, where the
- * story has not seen to that. `fadesRest`: not in an essay, whose readers take a pale server for a dead one. Returns how to take it away.
+ * Draws a red line with a violation icon between the two conflicting nodes. Playback waits for the animation unless a
+ * caption cue is active. Essays turn `dimOthers` off, because readers mistake a dimmed server for a crashed one.
+ * Returns a cleanup function.
  */
-export function joinClash(drawing: StageRenderer, player: Player, fadesRest = true): () => void {
-  const thread = new Thread(drawing, drawing.motion())
+export function attachConflictLine(renderer: StageRenderer, player: Player, dimOthers = true): () => void {
+  const line = new ConflictLine(renderer, renderer.createAnimator())
   const seen = new Set<string>()
-  let last: ReturnType<typeof cueAt>
-  const beatNow = () => cueAt(player.run().plan, player.getState().moment.at)
-  const look = (): undefined => {
+  let lastCue: ReturnType<typeof cueAt>
+  const currentCue = () => cueAt(player.run().plan, player.getState().moment.at)
+  const update = (): undefined => {
     const { status, moment } = player.getState()
     const isPlaying = status === 'playing'
     const run = player.run()
-    const beat = beatNow()
-    last = beat
-    const ends = isOutcomeHidden(player) ? undefined : clashAt(run, moment)
-    const isNew = thread.join(ends, isPlaying)
-    if (fadesRest) drawing.speakOf(ends ? gazeAt(ends, run) : isPlaying ? beat?.focus : undefined)
+    const cue = currentCue()
+    lastCue = cue
+    const ends = isOutcomeHidden(player) ? undefined : findConflictPair(run, moment)
+    const isNew = line.setEnds(ends, isPlaying)
+    if (dimOthers) renderer.setFocus(ends ? getConflictFocus(ends, run) : isPlaying ? cue?.focus : undefined)
     if (!isNew || seen.has(String(ends))) return
     seen.add(String(ends))
-    if (!beat) player.holdPlayback(ANIMATION_MS.conflict)
+    if (!cue) player.holdPlayback(ANIMATION_MS.conflict)
   }
-  drawing.bring((_, layout, ink) => thread.draw(layout, ink))
-  look()
-  const stops = [
-    subscribeThrottled(player, look),
-    // A new beat of the story does not wait.
+  renderer.addDrawHook((_, layout, occupied) => line.draw(layout, occupied))
+  update()
+  const cleanups = [
+    subscribeThrottled(player, update),
+    // Update immediately when the caption cue changes.
     player.onFrame(() => {
-      if (beatNow() !== last) look()
+      if (currentCue() !== lastCue) update()
     }),
   ]
-  return () => stops.forEach((stop) => stop())
+  return () => cleanups.forEach((cleanup) => cleanup())
 }
 
-/** The same for one moment, in a drawing that stands still; nothing fades. */
-export function showClash(drawing: StageRenderer, run: Run, moment: Moment): void {
-  const ends = clashAt(run, moment)
-  const thread = new Thread(drawing, drawing.motion())
-  thread.join(ends, false)
-  drawing.bring((_, layout, ink) => thread.draw(layout, ink))
+/** Draws the conflict line for one moment of a static stage, without dimming anything. */
+export function drawStaticConflictLine(renderer: StageRenderer, run: Run, moment: Moment): void {
+  const ends = findConflictPair(run, moment)
+  const line = new ConflictLine(renderer, renderer.createAnimator())
+  line.setEnds(ends, false)
+  renderer.addDrawHook((_, layout, occupied) => line.draw(layout, occupied))
 }
 
-/** The rest has faded, the thread is drawn, and the octagon has landed, after so many ms. */
+/** Animation times: when the other nodes have dimmed, when the line is drawn, and when the icon has landed. */
 const [FADED_MS, DRAWN_MS, LANDED_MS] = [200, 600, 750]
 
-class Thread {
-  /** What it passes stays readable. */
+class ConflictLine {
+  /** The red line. It is in a low layer, so that text on its path stays readable. */
   private readonly line: SvgNode<'path'>
-  private readonly seal: SvgNode<'g'>
+  private readonly icon: SvgNode<'g'>
   private readonly octagon: SvgNode<'g'>
-  private readonly motion: Motion
-  private ends: Ends | undefined
+  private readonly animator: Animator
+  private ends: ConflictPair | undefined
 
-  constructor({ threads, calls }: Pick<StageRenderer, 'threads' | 'calls'>, motion: Motion) {
-    // The band under the stage says the same, to everybody.
-    this.line = threads.add('path', 'thread').setAll({ pathLength: 1, 'aria-hidden': 'true' })
-    this.seal = calls.add('g', 'clash').set('aria-hidden', 'true')
-    this.reveal(false)
-    this.octagon = this.seal.add('g', 'sign')
+  constructor(
+    { conflictLayer, calloutLayer }: Pick<StageRenderer, 'conflictLayer' | 'calloutLayer'>,
+    animator: Animator,
+  ) {
+    // Screen readers get the same information from the caption.
+    this.line = conflictLayer.add('path', 'thread').setAll({ pathLength: 1, 'aria-hidden': 'true' })
+    this.icon = calloutLayer.add('g', 'clash').set('aria-hidden', 'true')
+    this.setVisible(false)
+    this.octagon = this.icon.add('g', 'sign')
     this.octagon.add('path', 'octagon').set('d', OCTAGON)
     this.octagon.add('path', 'exclamation').set('d', 'M0,-8 V2 M0,7.5 V7.6')
-    this.motion = motion
+    this.animator = animator
   }
 
-  /** Whether it is drawn now. */
-  join(ends: Ends | undefined, isPlaying: boolean): boolean {
+  /** Sets the nodes to connect. Returns whether an animation started. */
+  setEnds(ends: ConflictPair | undefined, isPlaying: boolean): boolean {
     const isSame = String(ends) === String(this.ends)
     this.ends = ends
-    if (!ends) this.reveal(false)
+    if (!ends) this.setVisible(false)
     if (isSame && isPlaying) return false
     if (ends && isPlaying) {
-      this.motion.run(LANDED_MS, (ageMs) => this.show(ageMs))
+      this.animator.run(LANDED_MS, (elapsedMs) => this.drawProgress(elapsedMs))
       return true
     }
-    this.motion.stop()
-    this.show(LANDED_MS)
+    this.animator.stop()
+    this.drawProgress(LANDED_MS)
     return false
   }
 
-  private reveal(isThere: boolean, isSealed = isThere): void {
-    this.line.show(isThere)
-    this.seal.show(isSealed)
+  private setVisible(showLine: boolean, showIcon = showLine): void {
+    this.line.show(showLine)
+    this.icon.show(showIcon)
   }
 
-  private show(ageMs: number): void {
-    const drawn = partOf(ageMs, FADED_MS, DRAWN_MS)
-    const landed = partOf(ageMs, DRAWN_MS, LANDED_MS)
-    // From both ends.
+  private drawProgress(elapsedMs: number): void {
+    const drawn = easedProgress(elapsedMs, FADED_MS, DRAWN_MS)
+    const landed = easedProgress(elapsedMs, DRAWN_MS, LANDED_MS)
     const half = Math.round(drawn * 500) / 1000
     this.line.set('stroke-dasharray', drawn < 1 ? `${half} ${1 - 2 * half} ${half}` : 'none')
     this.line.set('opacity', drawn > 0 ? 1 : 0)
-    this.octagon.setAll({ opacity: rounded(landed), transform: `scale(${rounded(12 - 2 * landed) / 10})` })
+    this.octagon.setAll({ opacity: roundToTenth(landed), transform: `scale(${roundToTenth(12 - 2 * landed) / 10})` })
   }
 
-  /** Returns what its octagon covers. */
-  draw(layout: StageLayout, ink: readonly Occupancy[]): readonly Occupancy[] {
-    const way = this.ends && routeConflictLine(this.ends, ink, layout)
-    this.reveal(way !== undefined, way?.icon !== undefined)
-    if (!way) return []
-    const [from, by, to] = way.curve.map(({ x, y }) => `${rounded(x)},${rounded(y)}`)
-    this.line.set('d', `M${from} Q${by} ${to}`)
-    if (!way.icon) return []
-    this.seal.moveTo(way.icon.x, way.icon.y)
-    return [getConflictIconRect(way.icon)]
+  draw(layout: StageLayout, occupied: readonly Occupancy[]): readonly Occupancy[] {
+    const route = this.ends && routeConflictLine(this.ends, occupied, layout)
+    this.setVisible(route !== undefined, route?.icon !== undefined)
+    if (!route) return []
+    const [from, control, to] = route.curve.map(({ x, y }) => `${roundToTenth(x)},${roundToTenth(y)}`)
+    this.line.set('d', `M${from} Q${control} ${to}`)
+    if (!route.icon) return []
+    this.icon.moveTo(route.icon.x, route.icon.y)
+    return [getConflictIconRect(route.icon)]
   }
 }

@@ -1,36 +1,35 @@
 import type { Scene } from '../../../view-model/scene/scene.ts'
-import type { Arrangement } from './arrangement.ts'
-import { FallenCrown } from './crown.ts'
-import type { Shown } from './frame-diff.ts'
+import type { LayoutController } from './layout-controller.ts'
+import { FallenCrown } from './fallen-crown.ts'
+import type { StageFrame } from './frame-diff.ts'
 import { LinkEffects } from './link-effects.ts'
-import type { Motion } from './motion.ts'
+import type { Animator } from './animator.ts'
 import type { SvgNode } from './svg-node.ts'
-import type { Pointing } from '../input/highlight.ts'
+import type { Highlighter } from '../input/highlighter.ts'
 
-/** The parts of the stage renderer that the effects draw on. */
 interface StageParts {
-  readonly wires: SvgNode<'g'>
-  readonly crowns: SvgNode<'g'>
-  readonly motion: () => Motion
-  readonly pointing: Pointing
+  readonly linkLayer: SvgNode<'g'>
+  readonly crownLayer: SvgNode<'g'>
+  readonly createAnimator: () => Animator
+  readonly highlighter: Highlighter
 }
 
-/** What an act does to more than the thing that it hits: links swing or snap, the crown falls. */
+/** Animates the side effects of a fault: links swing or snap, and the leader's crown falls. */
 export class FaultEffects {
-  private readonly strings: LinkEffects
+  private readonly linkEffects: LinkEffects
   private readonly crown: FallenCrown
 
-  constructor({ wires, crowns, motion, pointing }: StageParts) {
-    this.strings = new LinkEffects(wires, motion())
-    this.crown = new FallenCrown(crowns, motion(), (id) => pointing.elementOf({ kind: 'node', id }))
+  constructor({ linkLayer, crownLayer, createAnimator, highlighter }: StageParts) {
+    this.linkEffects = new LinkEffects(linkLayer, createAnimator())
+    this.crown = new FallenCrown(crownLayer, createAnimator(), (id) => highlighter.getElement({ kind: 'node', id }))
   }
 
-  draw(scene: Scene, shown: Shown, { layout, places }: Arrangement, isLive: boolean): void {
+  draw(scene: Scene, frame: StageFrame, { layout, positions }: LayoutController, isLive: boolean): void {
     if (!layout) return
-    const { crown, at, plan, hidden } = shown
-    const looks = scene.nodes.map(({ model: look }) => look)
-    this.strings.draw(scene.links, looks, places, layout.cracks, isLive)
-    const isSecret = [crown?.from, crown?.to].some((id) => id !== undefined && hidden?.has(id))
-    this.crown.draw({ lost: isSecret ? undefined : crown, at, layout }, looks, isLive, plan.pace)
+    const { crown, at, plan, hidden } = frame
+    const models = scene.nodes.map(({ model }) => model)
+    this.linkEffects.draw(scene.links, models, positions, layout.cracks, isLive)
+    const isHidden = [crown?.from, crown?.to].some((id) => id !== undefined && hidden?.has(id))
+    this.crown.draw({ lost: isHidden ? undefined : crown, at, layout }, models, isLive, plan.pace)
   }
 }

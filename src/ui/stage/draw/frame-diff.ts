@@ -10,20 +10,22 @@ import { getLostCrownAt, type LostCrown } from '../../../view-model/scene/crown.
 import type { SceneInput } from '../../../view-model/scene/scene.ts'
 import { getVisibleWorld } from '../../../view-model/scene/visibility.ts'
 
-/** What there is to draw: a run at its playhead. */
-export interface Shown extends Pick<SceneInput, 'world' | 'at' | 'plan' | 'trace' | 'eventCount' | 'risks' | 'hidden'> {
+/** The input for drawing one frame: a run's state at the playhead. */
+export interface StageFrame extends Pick<
+  SceneInput,
+  'world' | 'at' | 'plan' | 'trace' | 'eventCount' | 'risks' | 'hidden'
+> {
   readonly crown?: LostCrown | undefined
-  /** What lies on no node; undefined where nothing ever does. */
-  readonly picture?: readonly Visual[] | undefined
+  readonly overlay?: readonly Visual[] | undefined
   readonly isPlaying: boolean
 }
 
-/** What the run itself has to show. `at`: the playhead, at or after the moment. */
-export function shownOf(
+/** Builds the parts of a frame that come from the run. `at` is the playhead, at or after `moment`. */
+export function buildStageFrame(
   { timeline, plan }: Pick<Run, 'timeline' | 'plan'>,
   moment: Moment,
   at: Micros,
-): Pick<Shown, 'world' | 'at' | 'plan' | 'trace' | 'eventCount' | 'crown'> {
+): Pick<StageFrame, 'world' | 'at' | 'plan' | 'trace' | 'eventCount' | 'crown'> {
   return {
     world: getVisibleWorld(timeline.worldAt(moment), plan),
     at,
@@ -34,39 +36,38 @@ export function shownOf(
   }
 }
 
-/** What has come about since the last drawing. */
 export interface FrameDiff {
-  /** It happens now: the run plays, or somebody has acted. Else the playhead was put here. */
+  /** True if the change comes from playback or a user edit, false after a seek. */
   readonly isLive: boolean
-  /** Who has got a message, and the operations whose things came with it. */
-  readonly reached: ReadonlyMap<NodeId, readonly string[]>
-  /** Which clients have asked something, as often as they did. */
-  readonly asked: readonly NodeId[]
-  /** How far the playhead has moved by itself. */
-  readonly stride: Micros
-  /** Too far for a message to be seen on its way. */
-  readonly isHurried: boolean
+  /** The nodes that received a message, each with the ids of the operations that the messages carried. */
+  readonly deliveries: ReadonlyMap<NodeId, readonly string[]>
+  /** The clients that sent a request, once per request. */
+  readonly callers: readonly NodeId[]
+  /** Simulated time that passed through playback. 0 after a seek. */
+  readonly elapsedUs: Micros
+  /** Whether playback is too fast for messages to be seen in flight. */
+  readonly isTooFast: boolean
 }
 
-/** What takes less than so many frames is not seen to fly. */
-export const LEAST_FRAMES = 4
+/** A message must be in flight for at least this many frames to be seen moving. */
+export const MIN_VISIBLE_FRAMES = 4
 
 export function diffFrames(
-  { at, plan, trace, eventCount: traced, isPlaying }: Shown,
-  before: Shown | undefined,
+  { at, plan, trace, eventCount, isPlaying }: StageFrame,
+  before: StageFrame | undefined,
 ): FrameDiff {
   const isLive = before !== undefined && (isPlaying || before.isPlaying || plan !== before.plan)
-  const reached = new Map<NodeId, readonly string[]>()
-  const asked: NodeId[] = []
-  for (let id = isLive ? before.eventCount : traced; id < traced; id++) {
+  const deliveries = new Map<NodeId, readonly string[]>()
+  const callers: NodeId[] = []
+  for (let id = isLive ? before.eventCount : eventCount; id < eventCount; id++) {
     const event = trace[id]
     if (event?.kind === 'deliver') {
       const { carries = [] } = getMessageLabel(plan.protocol, event.message)
-      reached.set(event.node, [...(reached.get(event.node) ?? []), ...carries])
-    } else if (event?.kind === 'call' && !event.operator) asked.push(event.node)
+      deliveries.set(event.node, [...(deliveries.get(event.node) ?? []), ...carries])
+    } else if (event?.kind === 'call' && !event.operator) callers.push(event.node)
   }
-  const stride = isPlaying && before?.isPlaying ? Math.max(0, at - before.at) : 0
-  return { isLive, reached, asked, stride, isHurried: stride * LEAST_FRAMES > hop(plan) }
+  const elapsedUs = isPlaying && before?.isPlaying ? Math.max(0, at - before.at) : 0
+  return { isLive, deliveries, callers, elapsedUs, isTooFast: elapsedUs * MIN_VISIBLE_FRAMES > getHopTime(plan) }
 }
 
-const hop = memoizeWeak((plan: Plan): Micros => getMedianServerDelay(plan) || Infinity)
+const getHopTime = memoizeWeak((plan: Plan): Micros => getMedianServerDelay(plan) || Infinity)

@@ -4,87 +4,86 @@ import { lerpPoint, distance, type Point } from '../../../view-model/scene/layou
 import type { LinkModel } from '../../../view-model/scene/link-model.ts'
 import type { NodeModel } from '../../../view-model/scene/node-model.ts'
 import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
-import { rounded, type SvgNode } from './svg-node.ts'
-import type { Motion } from './motion.ts'
+import { roundToTenth, type SvgNode } from './svg-node.ts'
+import type { Animator } from './animator.ts'
 
 const SWING_MS = 900
 
-/** One end of a link: from there, as far towards the other end as it reaches. */
-interface Loose {
+/** A swinging part of a link. It starts at `from` and covers the fraction `extent` of the way to `to`. */
+interface Strand {
   readonly from: Point
   readonly to: Point
-  readonly reach: number
-  readonly isTorn: boolean
+  readonly extent: number
+  readonly isCut: boolean
 }
 
-/** Links that were hit: those of a server that is killed swing like strings, those that are cut spring back to both ends. */
+/** Animates links: the links of a crashed server vibrate, and a cut link springs back to both ends. */
 export class LinkEffects {
   private readonly shape: SvgNode<'path'>
-  private readonly motion: Motion
+  private readonly animator: Animator
   private links: readonly LinkModel[] = []
   private nodes: readonly NodeModel[] = []
 
-  constructor(layer: SvgNode, motion: Motion) {
-    this.shape = layer.later('path', 'string')
-    this.motion = motion
+  constructor(layer: SvgNode, animator: Animator) {
+    this.shape = layer.addLazy('path', 'string')
+    this.animator = animator
   }
 
-  /** `isLive`: what is otherwise than before has happened now. */
   draw(
     links: readonly LinkModel[],
     nodes: readonly NodeModel[],
-    places: NodePositions,
-    faults: readonly CrackPath[],
+    positions: NodePositions,
+    cracks: readonly CrackPath[],
     isLive: boolean,
   ): void {
     if (links === this.links) return
-    const [whole, up] = [wholeIn(this.links), upIn(this.nodes)]
+    const [intact, up] = [getIntactKeys(this.links), getUpNodeIds(this.nodes)]
     this.links = links
     this.nodes = nodes
     if (!isLive) return
-    const isKilled = (id: NodeId) => up.has(id) && !upIn(nodes).has(id)
-    const loose = links
+    const isKilled = (id: NodeId) => up.has(id) && !getUpNodeIds(nodes).has(id)
+    const strands = links
       .filter(({ idle }) => !idle)
-      .flatMap(({ key, a, b, state }): readonly Loose[] => {
-        const [from, to] = [places.get(a), places.get(b)]
+      .flatMap(({ key, a, b, state }): readonly Strand[] => {
+        const [from, to] = [positions.get(a), positions.get(b)]
         if (!from || !to) return []
-        if (state !== 'whole' && whole.has(key)) {
-          const share = findCrackCrossing(from, to, faults) ?? 0.5
+        if (state !== 'whole' && intact.has(key)) {
+          const fraction = findCrackCrossing(from, to, cracks) ?? 0.5
           return [
-            { from, to, reach: share, isTorn: true },
-            { from: to, to: from, reach: 1 - share, isTorn: true },
+            { from, to, extent: fraction, isCut: true },
+            { from: to, to: from, extent: 1 - fraction, isCut: true },
           ]
         }
-        return isKilled(a) || isKilled(b) ? [{ from, to, reach: 1, isTorn: false }] : []
+        return isKilled(a) || isKilled(b) ? [{ from, to, extent: 1, isCut: false }] : []
       })
-    if (loose.length === 0) return
-    this.motion.run(
+    if (strands.length === 0) return
+    this.animator.run(
       SWING_MS,
-      (ageMs) => {
-        this.shape.show(true).set('d', loose.map((each) => swung(each, ageMs)).join(''))
-        this.shape.set('opacity', Math.round(Math.exp(-ageMs / 320) * 100) / 100)
+      (elapsedMs) => {
+        this.shape.show(true).set('d', strands.map((strand) => getSwingPath(strand, elapsedMs)).join(''))
+        this.shape.set('opacity', Math.round(Math.exp(-elapsedMs / 320) * 100) / 100)
       },
       () => this.shape.show(false),
     )
   }
 }
 
-const wholeIn = (links: readonly LinkModel[]): ReadonlySet<string> =>
+const getIntactKeys = (links: readonly LinkModel[]): ReadonlySet<string> =>
   new Set(links.flatMap(({ key, state }) => (state === 'whole' ? key : [])))
 
-const upIn = (nodes: readonly NodeModel[]): ReadonlySet<NodeId> =>
+const getUpNodeIds = (nodes: readonly NodeModel[]): ReadonlySet<NodeId> =>
   new Set(nodes.flatMap(({ id, up }) => (up === 'down' ? [] : id)))
 
-/** A damped swing across its own direction; a torn end draws back as well. */
-function swung({ from, to, reach, isTorn }: Loose, ageMs: number): string {
+/** Returns the path of a strand in a damped sideways swing. A cut strand also retracts. */
+function getSwingPath({ from, to, extent, isCut }: Strand, elapsedMs: number): string {
   const length = distance(from, to) || 1
-  const sway = (isTorn ? 26 : 18) * Math.exp(-ageMs / 200) * Math.cos(ageMs / (isTorn ? 38 : 27))
-  const end = reach * (isTorn ? 1 - 0.42 * Math.min(1, ageMs / 340) : 1)
-  const beside = (share: number, out: number): Point => {
-    const { x, y } = lerpPoint(from, to, share)
-    return { x: x - ((to.y - from.y) / length) * out, y: y + ((to.x - from.x) / length) * out }
+  const sway = (isCut ? 26 : 18) * Math.exp(-elapsedMs / 200) * Math.cos(elapsedMs / (isCut ? 38 : 27))
+  const end = extent * (isCut ? 1 - 0.42 * Math.min(1, elapsedMs / 340) : 1)
+  const pointAt = (fraction: number, offset: number): Point => {
+    const { x, y } = lerpPoint(from, to, fraction)
+    return { x: x - ((to.y - from.y) / length) * offset, y: y + ((to.x - from.x) / length) * offset }
   }
-  const [bend, tip] = [beside(end / 2, isTorn ? -sway : 2 * sway), beside(end, isTorn ? sway : 0)]
-  const [start, middle, last] = [from, bend, tip].map(({ x, y }) => `${rounded(x)},${rounded(y)}`)
+  const [bend, tip] = [pointAt(end / 2, isCut ? -sway : 2 * sway), pointAt(end, isCut ? sway : 0)]
+  const [start, middle, last] = [from, bend, tip].map(({ x, y }) => `${roundToTenth(x)},${roundToTenth(y)}`)
   return `M${start}Q${middle} ${last}`
 }

@@ -13,7 +13,7 @@ const receiptsAt = (ms: number) => {
   return buildReceipts(operations, getAtRiskWrites(run, moment), run.timeline.trace, run.plan)
 }
 
-test('a client holds what it was told OK and cannot rely on, and by whom; what is lost is torn', () => {
+test('shows a receipt for acknowledged writes at risk, and marks it once they are lost', () => {
   expect(receiptsAt(5000)).toEqual([])
   expect(receiptsAt(5700)).toMatchObject([{ client: 'c1', ackTexts: ['OK, said S1', 'OK'], isLost: false }])
   expect(receiptsAt(9000)).toMatchObject([

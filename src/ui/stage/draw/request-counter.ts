@@ -3,67 +3,67 @@ import { lerpPoint } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { LinkModel } from '../../../view-model/scene/link-model.ts'
 import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
-import { SvgNode, rounded } from './svg-node.ts'
+import { SvgNode, roundToTenth } from './svg-node.ts'
 import { textWidth } from './text-measure.ts'
 import { strings } from './strings.ts'
 
-/** Where the run hurries through repetition nobody could see it fly: what a client asks is counted on its way instead. */
+/** Shows a request count on each client's link while playback is too fast to see individual messages. */
 export class RequestCounter {
   private readonly layer: SvgNode
-  private readonly labels = new Map<NodeId, Label>()
+  private readonly labels = new Map<NodeId, CounterLabel>()
 
   constructor(layer: SvgNode) {
     this.layer = layer
   }
 
-  /** `asked`: who has asked something since the last drawing, as often as they did; undefined: the run does not hurry. */
+  /** `callers` lists each client once per request since the last frame. `undefined` hides and resets the counters. */
   draw(
-    asked: readonly NodeId[] | undefined,
+    callers: readonly NodeId[] | undefined,
     links: readonly LinkModel[],
-    places: NodePositions,
+    positions: NodePositions,
     sizes: StageSizes,
   ): void {
-    if (!asked) {
-      for (const label of this.labels.values()) label.close()
+    if (!callers) {
+      for (const label of this.labels.values()) label.reset()
       return
     }
-    for (const client of new Set(asked)) {
-      const label = this.labels.get(client) ?? new Label(this.layer)
+    for (const client of new Set(callers)) {
+      const label = this.labels.get(client) ?? new CounterLabel(this.layer)
       this.labels.set(client, label)
       const link = links.find(
-        ({ a, b, client: isClients, idle }) => isClients && !idle && (a === client || b === client),
+        ({ a, b, client: isClientLink, idle }) => isClientLink && !idle && (a === client || b === client),
       )
-      const [from, to] = [places.get(link?.a ?? ''), places.get(link?.b ?? '')]
-      label.count += asked.filter((id) => id === client).length
+      const [from, to] = [positions.get(link?.a ?? ''), positions.get(link?.b ?? '')]
+      label.count += callers.filter((id) => id === client).length
       if (from && to) label.draw(lerpPoint(from, to, 0.5), sizes)
     }
   }
 }
 
-class Label {
+class CounterLabel {
   count = 0
   private readonly group: SvgNode<'g'>
-  private readonly ground: SvgNode<'rect'>
+  private readonly background: SvgNode<'rect'>
   private readonly text: SvgNode<'text'>
 
   constructor(layer: SvgNode) {
-    // The lanes have a tick for each, and the panel says how many there are.
+    // Screen readers get the requests from the timeline and the inspector.
     this.group = layer.add('g', 'tally').set('aria-hidden', 'true').show(false)
-    this.ground = this.group.add('rect', 'ground')
+    this.background = this.group.add('rect', 'ground')
     this.text = this.group.add('text', 'times')
   }
 
-  close(): void {
+  reset(): void {
     this.count = 0
     this.group.show(false)
   }
 
   draw({ x, y }: { readonly x: number; readonly y: number }, { pill }: StageSizes): void {
-    const words = strings.times({ count: this.count })
-    const [width, height] = [textWidth(words, pill) + pill * 1.6, pill * 1.9]
+    const text = strings.times({ count: this.count })
+    const [width, height] = [textWidth(text, pill) + pill * 1.6, pill * 1.9]
     this.group.show(this.count > 1).moveTo(x, y)
-    this.ground.setAll({ x: rounded(-width / 2), y: rounded(-height / 2), width: rounded(width) })
-    this.ground.setAll({ height: rounded(height), rx: rounded(height / 2) })
-    this.text.setAll({ y: rounded(pill * 0.34), 'font-size': pill }).setText(words)
+    this.background.setAll({ x: roundToTenth(-width / 2), y: roundToTenth(-height / 2), width: roundToTenth(width) })
+    this.background.setAll({ height: roundToTenth(height), rx: roundToTenth(height / 2) })
+    this.text.setAll({ y: roundToTenth(pill * 0.34), 'font-size': pill }).setText(text)
   }
 }

@@ -15,86 +15,80 @@ import {
   type ScenePacket,
 } from '../../../view-model/scene/scene.ts'
 import { getCoveredNodes } from '../../../view-model/scene/visibility.ts'
-import { Arrangement } from './arrangement.ts'
+import { LayoutController } from './layout-controller.ts'
 import { SvgNode } from './svg-node.ts'
-import { PartitionLayer } from './partition.ts'
-import { Handle } from '../input/menu-button.ts'
-import { addHatchings } from './partition.ts'
-import { Links } from './links.ts'
+import { PartitionLayer } from './partition-layer.ts'
+import { MenuButton } from '../input/menu-button.ts'
+import { addHatchPatterns } from './partition-layer.ts'
+import { LinkLayer } from './link-layer.ts'
 import type { FaultEffects } from './fault-effects.ts'
-import { Ends } from './undelivered-markers.ts'
+import { UndeliveredMarkers } from './undelivered-markers.ts'
 import { textWidth } from './text-measure.ts'
-import { Motion, type Clock } from './motion.ts'
-import { LEAST_FRAMES, diffFrames, type FrameDiff, type Shown } from './frame-diff.ts'
-import { Nodes } from './nodes.ts'
-import { Packets } from './packets.ts'
-import { Receipts } from './receipts.ts'
-import { Regions } from './regions.ts'
-import { Picture } from './overlay.ts'
+import { Animator, type FrameClock } from './animator.ts'
+import { MIN_VISIBLE_FRAMES, diffFrames, type FrameDiff, type StageFrame } from './frame-diff.ts'
+import { NodeLayer } from './node-layer.ts'
+import { PacketLayer } from './packet-layer.ts'
+import { ReceiptLayer } from './receipt-layer.ts'
+import { RegionLayer } from './region-layer.ts'
+import { OverlayLayer } from './overlay-layer.ts'
 import { RequestCounter } from './request-counter.ts'
-import { Ties } from './groups.ts'
-import { Pointing } from '../input/highlight.ts'
+import { NodeGroupLayer } from './node-groups.ts'
+import { Highlighter } from '../input/highlighter.ts'
 
-/** Is drawn where `ink` leaves room, and returns what it covers. */
-type Later = (
+/** An extra drawing step. Draws outside the `occupied` areas and returns the areas that it covers. */
+type DrawHook = (
   nodes: readonly SceneNode[],
   layout: StageLayout,
-  ink: readonly Occupancy[],
-  shown: Shown,
+  occupied: readonly Occupancy[],
+  frame: StageFrame,
 ) => readonly Occupancy[]
 
-/** Of what is thrown, in pixels a millisecond. */
-const MOST_SPEED = 0.7
+/** Maximum speed of a flung message, in pixels per millisecond. */
+const MAX_FLING_SPEED = 0.7
 
-/** The whole stage: its layers from the ground up, and what is drawn on each. */
+/** Renders the SVG stage: creates its layers from bottom to top and draws each frame on them. */
 export class StageRenderer {
-  readonly links: Links
-  readonly pointing: Pointing
-  readonly arrangement: Arrangement
-  /** What is being drawn across links. */
+  readonly links: LinkLayer
+  readonly highlighter: Highlighter
+  readonly layoutController: LayoutController
+  /** The line that the user is drawing across links. */
   readonly stroke: SvgNode<'polyline'>
-  /** For what an act does to more than the thing that it hits; it comes after the first paint. */
-  blows: FaultEffects | undefined
-  /** Where links are, and for what lies beside nodes. */
-  readonly wires: SvgNode<'g'>
-  readonly crowns: SvgNode<'g'>
-  /** For what joins places of the stage, under what is written there. */
-  readonly threads: SvgNode<'g'>
-  /** For what clients hold. */
-  readonly held: SvgNode<'g'>
-  /** For what is said about a place of the stage. */
-  readonly calls: SvgNode<'g'>
-  /** A new movement, on the clock of this drawing. */
-  readonly motion: () => Motion
+  /** Animations for crashes and cuts. Loaded after the first paint. */
+  faultEffects: FaultEffects | undefined
+  readonly linkLayer: SvgNode<'g'>
+  readonly crownLayer: SvgNode<'g'>
+  readonly conflictLayer: SvgNode<'g'>
+  readonly receiptLayer: SvgNode<'g'>
+  readonly calloutLayer: SvgNode<'g'>
+  readonly createAnimator: () => Animator
   private readonly svg: SVGSVGElement
-  private readonly nodes: Nodes
-  private readonly packets: Packets
-  private readonly ends: Ends
-  private readonly tally: RequestCounter
-  private readonly ties: Ties
-  private readonly picture: Picture
-  private readonly receipts: Receipts
-  private readonly regions: Regions
-  private readonly fault: PartitionLayer
-  private readonly isStill: () => boolean
-  private shown: Shown | undefined
-  /** From one frame to the next, while the run plays. */
-  private stride: Micros = 0
-  private spoken: StageFocus | undefined
-  private pointed: StageFocus | undefined
+  private readonly nodes: NodeLayer
+  private readonly packets: PacketLayer
+  private readonly undelivered: UndeliveredMarkers
+  private readonly requestCounter: RequestCounter
+  private readonly nodeGroups: NodeGroupLayer
+  private readonly protocolOverlay: OverlayLayer
+  private readonly receipts: ReceiptLayer
+  private readonly regions: RegionLayer
+  private readonly partition: PartitionLayer
+  private readonly isMotionReduced: () => boolean
+  private frame: StageFrame | undefined
+  /** Simulated time between the last two frames during playback. */
+  private elapsedUs: Micros = 0
+  private captionFocus: StageFocus | undefined
+  private hoverFocus: StageFocus | undefined
   private sizes: StageSizes | undefined
-  private readonly later: Later[] = []
+  private readonly drawHooks: DrawHook[] = []
 
-  /** `isStill`: do people ask for less motion? `clock`: the page's unless another one is given. */
-  constructor(svg: SVGSVGElement, isStill: () => boolean, clock?: Clock) {
+  constructor(svg: SVGSVGElement, isMotionReduced: () => boolean, clock?: FrameClock) {
     this.svg = svg
-    this.isStill = isStill
+    this.isMotionReduced = isMotionReduced
     const layer = (name: string): SvgNode<'g'> => {
-      const brush = new SvgNode('g', name)
-      svg.append(brush.node)
-      return brush
+      const group = new SvgNode('g', name)
+      svg.append(group.node)
+      return group
     }
-    const [sides, ties, wires, cracks, signs, threads, regions] = [
+    const [sides, groupLayer, linkLayer, cracks, icons, conflictLayer, regions] = [
       layer('sides'),
       layer('ties'),
       layer('wires'),
@@ -103,136 +97,154 @@ export class StageRenderer {
       layer('threads'),
       layer('regions'),
     ]
-    this.motion = () => new Motion(isStill, clock)
-    this.links = new Links(wires, signs)
-    this.wires = wires
-    this.threads = threads
-    this.regions = new Regions(regions)
-    this.ties = new Ties(ties)
-    this.picture = new Picture(layer('picture'))
-    this.packets = new Packets(layer('packets'), this.motion)
-    const under = layer('under')
-    this.nodes = new Nodes(layer('nodes'), under, this.motion)
-    this.crowns = layer('crowns')
-    this.fault = new PartitionLayer({ sides, cracks, words: layer('side-words') }, addHatchings(svg), this.motion())
-    this.held = layer('receipts')
-    this.receipts = new Receipts(this.held, this.motion)
-    this.ends = new Ends(layer('ends'))
-    this.tally = new RequestCounter(layer('tallies'))
-    this.calls = layer('calls')
+    this.createAnimator = () => new Animator(isMotionReduced, clock)
+    this.links = new LinkLayer(linkLayer, icons)
+    this.linkLayer = linkLayer
+    this.conflictLayer = conflictLayer
+    this.regions = new RegionLayer(regions)
+    this.nodeGroups = new NodeGroupLayer(groupLayer)
+    this.protocolOverlay = new OverlayLayer(layer('picture'))
+    this.packets = new PacketLayer(layer('packets'), this.createAnimator)
+    const nodeLabels = layer('under')
+    this.nodes = new NodeLayer(layer('nodes'), nodeLabels, this.createAnimator)
+    this.crownLayer = layer('crowns')
+    this.partition = new PartitionLayer(
+      { sides, cracks, labels: layer('side-words') },
+      addHatchPatterns(svg),
+      this.createAnimator(),
+    )
+    this.receiptLayer = layer('receipts')
+    this.receipts = new ReceiptLayer(this.receiptLayer, this.createAnimator)
+    this.undelivered = new UndeliveredMarkers(layer('ends'))
+    this.requestCounter = new RequestCounter(layer('tallies'))
+    this.calloutLayer = layer('calls')
     const overlay = layer('overlay')
     this.stroke = overlay.add('polyline', 'stroke').show(false)
-    this.arrangement = new Arrangement(
-      this.fault,
-      this.motion(),
+    this.layoutController = new LayoutController(
+      this.partition,
+      this.createAnimator(),
       () => this.paint(),
-      () => this.shown && this.draw(this.shown),
+      () => this.frame && this.draw(this.frame),
     )
-    const { nodes, packets, links, regions: named } = this
-    this.pointing = new Pointing({ nodes, packets, links, regions: named }, new Handle(overlay), this.arrangement)
-    this.fault.onThrough = () => this.paint()
-    // The keyboard's focus goes where the message went.
-    packets.onEnd = ({ messageId: birth }) => nodes.elementOf(birth.to)?.focus()
+    const { nodes, packets, links, regions: regionLayer } = this
+    this.highlighter = new Highlighter(
+      { nodes, packets, links, regions: regionLayer },
+      new MenuButton(overlay),
+      this.layoutController,
+    )
+    this.partition.onCrackComplete = () => this.paint()
+    // When a focused message disappears, move the focus to its receiver.
+    packets.onFocusLost = ({ messageId }) => nodes.getElement(messageId.to)?.focus()
   }
 
   dispose(): void {
-    this.arrangement.dispose()
+    this.layoutController.dispose()
   }
 
-  /** Another size of the box or of its type. */
   resize(box: StageBox): void {
-    this.arrangement.resize(box)
-    if (this.shown) this.draw(this.shown)
+    this.layoutController.resize(box)
+    if (this.frame) this.draw(this.frame)
   }
 
-  draw(given: Shown): void {
-    const shown = { ...given, hidden: getCoveredNodes(given.plan) ?? given.hidden }
-    const news = diffFrames(shown, this.shown)
-    this.shown = shown
-    this.stride = news.stride
-    this.arrangement.update(shown.world, shown.plan, shown.picture !== undefined, news.isLive)
-    this.paint(news)
+  draw(input: StageFrame): void {
+    const frame = { ...input, hidden: getCoveredNodes(input.plan) ?? input.hidden }
+    const diff = diffFrames(frame, this.frame)
+    this.frame = frame
+    this.elapsedUs = diff.elapsedUs
+    this.layoutController.update(frame.world, frame.plan, frame.overlay !== undefined, diff.isLive)
+    this.paint(diff)
   }
 
-  /** A hand holds a message so far from its place; undefined: it lets go. */
-  leads(birth: MessageId, by: Point | undefined): void {
-    this.packets.get(messageIdToKey(birth))?.lead(by)
+  dragMessage(messageId: MessageId, offset: Point | undefined): void {
+    this.packets.get(messageIdToKey(messageId))?.setDragOffset(offset)
   }
 
-  /** A hand throws a message off its line, from so far away, so many pixels a millisecond. */
-  throws(birth: MessageId, from: Point, { x, y }: Point): void {
-    // As fast as the eye can follow.
-    const share = Math.min(1, MOST_SPEED / Math.hypot(x, y))
-    this.packets.thrown = { key: messageIdToKey(birth), from, speed: { x: x * share, y: y * share } }
+  /** Flings a message off its link, from the offset `from`, with a velocity in pixels per millisecond. */
+  flingMessage(messageId: MessageId, from: Point, { x, y }: Point): void {
+    // Limit the speed, so that the animation stays visible.
+    const scale = Math.min(1, MAX_FLING_SPEED / Math.hypot(x, y))
+    this.packets.fling = { key: messageIdToKey(messageId), from, velocity: { x: x * scale, y: y * scale } }
   }
 
-  /** Everything else fades. */
-  speakOf(eye: StageFocus | undefined): void {
-    if (JSON.stringify(eye) === JSON.stringify(this.spoken)) return
-    this.spoken = eye
+  /** Sets the elements that the caption refers to, and dims everything else. */
+  setFocus(focus: StageFocus | undefined): void {
+    if (JSON.stringify(focus) === JSON.stringify(this.captionFocus)) return
+    this.captionFocus = focus
     this.paint()
   }
 
-  /** The same while a reader points at a name, whatever is spoken of meanwhile. */
-  pointAt(id: NodeId | undefined): void {
-    this.pointed = id === undefined ? undefined : { nodes: [id] }
-    this.pointing.select(id === undefined ? null : { kind: 'node', id })
+  /** Selects a node and dims the rest while the reader hovers over its name. Overrides `setFocus`. */
+  spotlightNode(id: NodeId | undefined): void {
+    this.hoverFocus = id === undefined ? undefined : { nodes: [id] }
+    this.highlighter.select(id === undefined ? null : { kind: 'node', id })
     this.paint()
   }
 
-  private get eye(): StageFocus | undefined {
-    return this.pointed ?? this.spoken
+  private get focus(): StageFocus | undefined {
+    return this.hoverFocus ?? this.captionFocus
   }
 
-  /** What comes later is drawn after the rest, from now on. */
-  bring(later: Later): void {
-    this.later.push(later)
+  /** Adds a drawing step that runs in every paint, after the nodes and links. */
+  addDrawHook(hook: DrawHook): void {
+    this.drawHooks.push(hook)
     this.paint()
   }
 
-  /** Once more, since something that came later has changed; `news` is what the run has brought. */
-  paint(news?: FrameDiff): void {
-    const { shown } = this
-    const { layout, places } = this.arrangement
-    if (!shown || !layout) return
+  /** Repaints the current frame. `diff` is given only for a new frame. */
+  paint(diff?: FrameDiff): void {
+    const { frame } = this
+    const { layout, positions } = this.layoutController
+    if (!frame || !layout) return
     const { sizes } = layout
-    if (sizes !== this.sizes) this.dress(sizes)
-    const scene = buildScene({ ...shown, focus: this.eye, layout, positions: places, motion: !this.isStill() })
-    const { partitionLabel: cutText, partitionLabelSlot: cutRoom } = scene
-    const ink = [
-      ...this.nodes.draw(scene.nodes, layout, news, [
+    if (sizes !== this.sizes) this.applySizes(sizes)
+    const scene = buildScene({ ...frame, focus: this.focus, layout, positions, motion: !this.isMotionReduced() })
+    const { partitionLabel, partitionLabelSlot } = scene
+    const occupied = [
+      ...this.nodes.draw(scene.nodes, layout, diff, [
         ...layout.regionLabels.map(({ rect }) => rect),
-        ...(cutRoom && cutText ? [getTextSlotRect(cutRoom, sizes)] : []),
+        ...(partitionLabelSlot && partitionLabel ? [getTextSlotRect(partitionLabelSlot, sizes)] : []),
         ...scene.groups.flatMap(({ dots }) => dots.map((dot) => discOccupancy(dot, 6 * sizes.unit))),
       ]),
     ]
-    this.blows?.draw(scene, shown, this.arrangement, news?.isLive ?? false)
-    this.ties.draw(scene.groups, sizes.unit)
-    this.regions.draw(layout, this.eye)
-    this.picture.draw(shown.picture ?? [], this.arrangement.picture, sizes, this.eye)
-    ink.push(...this.receipts.draw(scene, ink, layout))
-    // What the network does stands still until a crack is through.
-    const isThrough = !this.fault.isRunning
-    if (isThrough) ink.push(...this.links.draw(scene.links, places, layout, this.eye, ink))
-    for (const draw of this.later) ink.push(...draw(scene.nodes, layout, ink, shown))
-    if (isThrough) this.drawTraffic(scene, layout, ink, news)
-    this.pointing.placeHandle()
+    this.faultEffects?.draw(scene, frame, this.layoutController, diff?.isLive ?? false)
+    this.nodeGroups.draw(scene.groups, sizes.unit)
+    this.regions.draw(layout, this.focus)
+    this.protocolOverlay.draw(frame.overlay ?? [], this.layoutController.overlayRect, sizes, this.focus)
+    occupied.push(...this.receipts.draw(scene, occupied, layout))
+    // Links and messages are frozen until the crack has crossed the stage.
+    const isCrackDone = !this.partition.isSpreading
+    if (isCrackDone) occupied.push(...this.links.draw(scene.links, positions, layout, this.focus, occupied))
+    for (const draw of this.drawHooks) occupied.push(...draw(scene.nodes, layout, occupied, frame))
+    if (isCrackDone) this.drawTraffic(scene, layout, occupied, diff)
+    this.highlighter.updateMenuButton()
   }
 
-  private drawTraffic(scene: Scene, layout: StageLayout, standing: readonly Occupancy[], news?: FrameDiff): void {
+  private drawTraffic(scene: Scene, layout: StageLayout, reserved: readonly Occupancy[], diff?: FrameDiff): void {
     const { sizes } = layout
-    const isFalling = (key: string) => (news?.isLive ?? false) && scene.markers.some((end) => end.key === key)
-    const isSeen = ({ model: look }: ScenePacket) => look.arrivesAt - look.sentAt >= LEAST_FRAMES * this.stride
-    const { markers: ends, occupied: ink } = placeUndeliveredMarkers(scene.markers, standing, layout, textWidth)
-    const packets = placePacketLabels(scene.packets.filter(isSeen), ink, layout, textWidth, !this.shown?.isPlaying)
-    this.packets.draw(packets, sizes, this.isStill(), isFalling)
-    if (news) this.tally.draw(news.isHurried ? news.asked : undefined, scene.links, this.arrangement.places, sizes)
-    this.ends.draw(ends, sizes)
-    this.fault.say(scene.partitionLabel, scene.partitionLabelSlot)
+    const isFalling = (key: string) => (diff?.isLive ?? false) && scene.markers.some((marker) => marker.key === key)
+    const isVisible = ({ model }: ScenePacket) => model.arrivesAt - model.sentAt >= MIN_VISIBLE_FRAMES * this.elapsedUs
+    const { markers, occupied } = placeUndeliveredMarkers(scene.markers, reserved, layout, textWidth)
+    const packets = placePacketLabels(
+      scene.packets.filter(isVisible),
+      occupied,
+      layout,
+      textWidth,
+      !this.frame?.isPlaying,
+    )
+    this.packets.draw(packets, sizes, this.isMotionReduced(), isFalling)
+    if (diff)
+      this.requestCounter.draw(
+        diff.isTooFast ? diff.callers : undefined,
+        scene.links,
+        this.layoutController.positions,
+        sizes,
+      )
+    this.undelivered.draw(markers, sizes)
+    this.partition.drawLabel(scene.partitionLabel, scene.partitionLabelSlot)
   }
 
-  /** What the style sheet needs to know: strokes grow with the discs. */
-  private dress(sizes: StageSizes): void {
+  /** Passes the sizes to CSS, so that stroke widths scale with the discs. */
+  private applySizes(sizes: StageSizes): void {
     this.sizes = sizes
     this.svg.style.setProperty('--u', String(sizes.unit))
     this.svg.style.setProperty('--small', `${sizes.small}px`)

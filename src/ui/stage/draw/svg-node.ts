@@ -2,13 +2,12 @@ import { create } from 'd3-selection'
 
 type Tag = 'g' | 'path' | 'circle' | 'rect' | 'line' | 'text' | 'polyline'
 
-/** An element of the drawing that remembers what it was told, and touches the DOM only where something changed. */
+/** An SVG element that caches its attributes and writes to the DOM only when a value changes. */
 export class SvgNode<T extends Tag = Tag> {
   readonly node: SVGElementTagNameMap[T]
-  private readonly told = new Map<string, string | number>()
-  private words: Text | undefined
-  /** Where it will be once it is shown. */
-  private home: Element | undefined
+  private readonly attributes = new Map<string, string | number>()
+  private textNode: Text | undefined
+  private pendingParent: Element | undefined
 
   constructor(tag: T, className: string) {
     this.node = create<SVGElementTagNameMap[T]>(`svg:${tag}`).attr('class', className).node() as SVGElementTagNameMap[T]
@@ -20,16 +19,16 @@ export class SvgNode<T extends Tag = Tag> {
     return child
   }
 
-  /** A part that many drawings never need: it is put into the document when it is first shown, and stays. */
-  later<U extends Tag>(tag: U, className: string): SvgNode<U> {
+  /** Creates a child that is attached to the DOM only when it is first shown. For rarely used elements. */
+  addLazy<U extends Tag>(tag: U, className: string): SvgNode<U> {
     const child = new SvgNode(tag, className)
-    child.home = this.node
+    child.pendingParent = this.node
     return child
   }
 
   set(name: string, value: string | number): this {
-    if (this.told.get(name) === value) return this
-    this.told.set(name, value)
+    if (this.attributes.get(name) === value) return this
+    this.attributes.set(name, value)
     this.node.setAttribute(name, String(value))
     return this
   }
@@ -39,29 +38,27 @@ export class SvgNode<T extends Tag = Tag> {
     return this
   }
 
-  /** Its text, changed in place. */
   setText(text: string): this {
-    if (!this.words) {
-      this.words = document.createTextNode(text)
-      this.node.append(this.words)
-    } else if (this.words.nodeValue !== text) this.words.nodeValue = text
+    if (!this.textNode) {
+      this.textNode = document.createTextNode(text)
+      this.node.append(this.textNode)
+    } else if (this.textNode.nodeValue !== text) this.textNode.nodeValue = text
     return this
   }
 
-  /** What is hidden keeps its place in the document: nothing is added or removed while the run plays. */
-  show(shown: boolean): this {
-    if (this.home) {
-      if (!shown) return this
-      this.home.append(this.node)
-      this.home = undefined
+  /** Sets the visibility. Hidden elements stay in the DOM, to avoid DOM changes during playback. */
+  show(isVisible: boolean): this {
+    if (this.pendingParent) {
+      if (!isVisible) return this
+      this.pendingParent.append(this.node)
+      this.pendingParent = undefined
     }
-    return this.set('visibility', shown ? 'inherit' : 'hidden')
+    return this.set('visibility', isVisible ? 'inherit' : 'hidden')
   }
 
   moveTo(x: number, y: number): this {
-    return this.set('transform', `translate(${rounded(x)},${rounded(y)})`)
+    return this.set('transform', `translate(${roundToTenth(x)},${roundToTenth(y)})`)
   }
 }
 
-/** To a tenth of a pixel: finer is not seen. */
-export const rounded = (value: number): number => Math.round(value * 10) / 10
+export const roundToTenth = (value: number): number => Math.round(value * 10) / 10

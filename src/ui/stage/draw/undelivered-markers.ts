@@ -1,49 +1,49 @@
 import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { getMarkerScale, type PlacedMarker } from '../../../view-model/scene/packet-labels.ts'
-import { SvgNode, rounded } from './svg-node.ts'
-import { endings } from './glyphs.ts'
+import { SvgNode, roundToTenth } from './svg-node.ts'
+import { undeliveredGlyphs } from './glyphs.ts'
 
-/** Where messages ended, and why: a fixed set of signs that are used again and again. */
-export class Ends {
+/** Draws markers that show where and why messages were lost, with a pool of reusable elements. */
+export class UndeliveredMarkers {
   private readonly layer: SvgNode
-  private readonly drawings: EndDrawing[] = []
+  private readonly renderers: MarkerRenderer[] = []
 
   constructor(layer: SvgNode) {
     this.layer = layer
   }
 
-  draw(ends: readonly PlacedMarker[], sizes: StageSizes): void {
-    while (this.drawings.length < ends.length) this.drawings.push(new EndDrawing(this.layer))
-    for (const [i, drawing] of this.drawings.entries()) drawing.draw(ends[i], sizes)
+  draw(markers: readonly PlacedMarker[], sizes: StageSizes): void {
+    while (this.renderers.length < markers.length) this.renderers.push(new MarkerRenderer(this.layer))
+    for (const [i, renderer] of this.renderers.entries()) renderer.draw(markers[i], sizes)
   }
 }
 
-class EndDrawing {
+class MarkerRenderer {
   private readonly group: SvgNode<'g'>
-  private readonly sign: SvgNode<'g'>
+  private readonly icon: SvgNode<'g'>
   private readonly outline: SvgNode<'path'>
   private readonly stroke: SvgNode<'path'>
   private readonly text: SvgNode<'text'>
 
   constructor(layer: SvgNode) {
     this.group = layer.add('g', 'end').set('role', 'img')
-    this.sign = this.group.add('g', 'sign')
-    this.outline = this.sign.add('path', 'rim')
-    this.stroke = this.sign.add('path', 'stroke')
+    this.icon = this.group.add('g', 'sign')
+    this.outline = this.icon.add('path', 'rim')
+    this.stroke = this.icon.add('path', 'stroke')
     this.text = this.group.add('text', 'word')
   }
 
-  draw(end: PlacedMarker | undefined, sizes: StageSizes): void {
-    this.group.show(end !== undefined)
-    if (!end) return
-    this.group.moveTo(end.x, end.y).setAll({ 'aria-label': end.title, 'data-why': end.reason })
-    this.group.set('opacity', Math.round(end.opacity * 20) / 20)
-    const { outline, sign } = endings[end.reason]
-    this.sign.set('transform', `scale(${rounded(getMarkerScale(sizes))})`)
+  draw(marker: PlacedMarker | undefined, sizes: StageSizes): void {
+    this.group.show(marker !== undefined)
+    if (!marker) return
+    this.group.moveTo(marker.x, marker.y).setAll({ 'aria-label': marker.title, 'data-why': marker.reason })
+    this.group.set('opacity', Math.round(marker.opacity * 20) / 20)
+    const { outline, symbol } = undeliveredGlyphs[marker.reason]
+    this.icon.set('transform', `scale(${roundToTenth(getMarkerScale(sizes))})`)
     this.outline.set('d', outline)
-    this.stroke.set('d', sign)
+    this.stroke.set('d', symbol)
     this.text
-      .setAll({ x: rounded(end.labelOffset.x), y: rounded(end.labelOffset.y + sizes.small * 0.35) })
-      .setText(end.text)
+      .setAll({ x: roundToTenth(marker.labelOffset.x), y: roundToTenth(marker.labelOffset.y + sizes.small * 0.35) })
+      .setText(marker.text)
   }
 }

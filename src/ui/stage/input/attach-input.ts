@@ -4,36 +4,35 @@ import { intervene } from '../../state/intervene.ts'
 import { inspectNode } from '../../state/inspector-actions.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { deactivateTool, applyActiveTool } from '../tools/active-tool.ts'
-import { breakingOf, type GestureHandlers } from './gestures.ts'
-import { listenToKeys } from './keyboard.ts'
-import { markTargets } from '../tools/targets.ts'
-import { listenToPointers } from './pointer.ts'
+import { createFaultGestures, type GestureHandlers } from './gestures.ts'
+import { attachKeyboardInput } from './keyboard.ts'
+import { markToolTargets } from '../tools/target-markers.ts'
+import { attachPointerInput } from './pointer.ts'
 
-/** What hands can do on the stage, by mouse, finger or key. Comes right after the first paint. Returns how to stop listening. */
-export function attachInput(svg: SVGSVGElement, drawing: StageRenderer, player: Player): () => void {
-  const grammar = grammarOf(player)
-  const stops = [
-    listenToPointers(svg, drawing, grammar),
-    listenToKeys(svg, drawing, grammar),
-    markTargets(svg, drawing, player),
+/** Attaches pointer and keyboard input to the stage. Loaded after the first paint. Returns a cleanup function. */
+export function attachStageInput(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
+  const handlers = createAppGestures(player)
+  const cleanups = [
+    attachPointerInput(svg, renderer, handlers),
+    attachKeyboardInput(svg, renderer, handlers),
+    markToolTargets(svg, renderer, player),
   ]
   return () => {
-    for (const stop of stops) stop()
+    for (const cleanup of cleanups) cleanup()
   }
 }
 
-/** In the lab there are also menus, a panel and tools. */
-function grammarOf(player: Player): GestureHandlers {
-  const breaking = breakingOf(player, (...lines) => intervene(player, ...lines))
+function createAppGestures(player: Player): GestureHandlers {
+  const faultGestures = createFaultGestures(player, (...interventions) => intervene(player, ...interventions))
   return {
-    ...breaking,
-    openMenu: (target, client) => useUi.getState().openMenu(target, client),
+    ...faultGestures,
+    openMenu: (target, pointer) => useUi.getState().openMenu(target, pointer),
     select: (target) => (target?.kind === 'node' ? inspectNode(target.id) : useUi.getState().select(target)),
-    use: (target, client) => applyActiveTool(player, target, client),
-    isForgiving: () => useUi.getState().onboardingStep === 'stage',
-    held: () => useUi.getState().tool,
-    cutAll(stroke) {
-      breaking.cutAll(stroke)
+    applyTool: (target, pointer) => applyActiveTool(player, target, pointer),
+    extendsStrokes: () => useUi.getState().onboardingStep === 'stage',
+    getActiveTool: () => useUi.getState().tool,
+    applyStroke(stroke) {
+      faultGestures.applyStroke(stroke)
       deactivateTool(player)
     },
   }

@@ -1,21 +1,20 @@
 import type { StageTarget } from '../../state/stage-target.ts'
 
-/** What each element of the drawing stands for. Elements of a pool stand for one thing after another. */
-const things = new WeakMap<Element, StageTarget>()
+/** Maps SVG elements to the targets they represent. Pooled elements are remapped when they are reused. */
+const targets = new WeakMap<Element, StageTarget>()
 
-export function standsFor(element: Element, target: StageTarget): void {
-  things.set(element, target)
+export function setElementTarget(element: Element, target: StageTarget): void {
+  targets.set(element, target)
 }
 
-/** The thing that was pointed at, and the element that stands for it. */
-export function thingAt(
+export function findClosestTarget(
   target: EventTarget | null,
 ): { readonly element: SVGElement; readonly target: StageTarget } | undefined {
   for (let element = target instanceof Element ? target : null; element; element = element.parentElement) {
-    const thing = things.get(element)
-    if (thing) return { element: element as SVGElement, target: thing }
+    const found = targets.get(element)
+    if (found) return { element: element as SVGElement, target: found }
   }
   return undefined
 }
 
-export const thingOf = (element: Element): StageTarget | undefined => things.get(element)
+export const getElementTarget = (element: Element): StageTarget | undefined => targets.get(element)

@@ -3,12 +3,18 @@ import { expect, test } from 'vitest'
 import type { PartitionPath } from '../../../core/engine/interventions.ts'
 import { arePartitioned } from '../../../view-model/scene/link-model.ts'
 import { stubLink, stubNode, stubWorld } from '../../../view-model/scene/testing/world-builders.ts'
-import { healing, partingLine, regionLine, separating, toggleLine } from './intervention-builders.ts'
+import {
+  buildLinkHeals,
+  buildDrawnPartition,
+  buildRegionToggle,
+  buildPartition,
+  buildLinkToggle,
+} from './intervention-builders.ts'
 
 const nodes = ['n1', 'n2', 'n3', 'c1'].map((id) => stubNode(id))
 
-test('a region is cut off from all others, and who was apart from each other stays so', () => {
-  expect(regionLine(['n1', 'c1'], stubWorld(nodes))).toEqual({
+test('isolating a region keeps the existing partition among the other nodes', () => {
+  expect(buildRegionToggle(['n1', 'c1'], stubWorld(nodes))).toEqual({
     do: 'partition',
     sides: [
       ['n1', 'c1'],
@@ -21,43 +27,43 @@ test('a region is cut off from all others, and who was apart from each other sta
       ['n2', 'n3'],
     ],
   })
-  expect(regionLine(['n2'], cut)).toEqual({ do: 'partition', sides: [['n2'], ['n1', 'c1'], ['n3']] })
+  expect(buildRegionToggle(['n2'], cut)).toEqual({ do: 'partition', sides: [['n2'], ['n1', 'c1'], ['n3']] })
 })
 
-test('a stroke parts the servers where it was drawn; among those who are apart already there are more cracks than one line', () => {
+test('a drawn partition keeps its line only if there are exactly two sides', () => {
   const along: PartitionPath = [
     [50, 0],
     [40, 100],
   ]
-  const apart = { do: 'partition', sides: [['n1'], ['n2', 'n3', 'c1']] }
-  expect(partingLine(['n1'], along, stubWorld(nodes))).toEqual({ ...apart, along })
-  const three = partingLine(['n1'], along, stubWorld(nodes, { sides: [['n2'], ['n1', 'n3', 'c1']] }))
+  const partition = { do: 'partition', sides: [['n1'], ['n2', 'n3', 'c1']] }
+  expect(buildDrawnPartition(['n1'], along, stubWorld(nodes))).toEqual({ ...partition, along })
+  const three = buildDrawnPartition(['n1'], along, stubWorld(nodes, { sides: [['n2'], ['n1', 'n3', 'c1']] }))
   expect(three).toEqual({ do: 'partition', sides: [['n1'], ['n2'], ['n3', 'c1']] })
 })
 
-test('one that is cut off is healed; one that somebody still reaches is not cut off yet', () => {
+test('toggling a region heals it if it is isolated, and isolates it if still reachable', () => {
   const cut = stubWorld(nodes, {
     sides: [
       ['c1', 'n1'],
       ['n2', 'n3'],
     ],
   })
-  expect(regionLine(['n1', 'c1'], cut)).toEqual({ do: 'heal' })
+  expect(buildRegionToggle(['n1', 'c1'], cut)).toEqual({ do: 'heal' })
   const reached = stubWorld(nodes, { sides: [['n1'], ['n2', 'n3']] })
-  expect(regionLine(['n1'], reached)).toMatchObject({ do: 'partition' })
+  expect(buildRegionToggle(['n1'], reached)).toMatchObject({ do: 'partition' })
 })
 
-test('links are healed one by one, a partition as a whole', () => {
+test('heals links one by one, but a partition as a whole', () => {
   const links = [
     ['n1', 'n2'],
     ['n1', 'n3'],
   ] as const
-  expect(healing(links, stubWorld(nodes))).toEqual([
+  expect(buildLinkHeals(links, stubWorld(nodes))).toEqual([
     { do: 'heal', from: 'n1', to: 'n2' },
     { do: 'heal', from: 'n1', to: 'n3' },
   ])
   expect(
-    healing(
+    buildLinkHeals(
       links,
       stubWorld(nodes, {
         sides: [
@@ -78,35 +84,35 @@ test('healing a partition by a link or a region keeps the faults of other links'
     links: [stubLink('n2', 'n3', { slowUs: 1000 })],
   })
   const heal = { do: 'heal', partitionOnly: true }
-  expect(toggleLine('n1', 'n2', split)).toEqual(heal)
-  expect(regionLine(['n1', 'c1'], split)).toEqual(heal)
+  expect(buildLinkToggle('n1', 'n2', split)).toEqual(heal)
+  expect(buildRegionToggle(['n1', 'c1'], split)).toEqual(heal)
 })
 
 test('with three sides, a gesture reconnects only the sides that it touches', () => {
   const split = stubWorld(nodes, { sides: [['n1', 'c1'], ['n2'], ['n3']] })
-  expect(toggleLine('n2', 'n3', split)).toEqual({
+  expect(buildLinkToggle('n2', 'n3', split)).toEqual({
     do: 'partition',
     sides: [
       ['n1', 'c1'],
       ['n2', 'n3'],
     ],
   })
-  expect(regionLine(['n1', 'c1'], split)).toEqual({ do: 'partition', sides: [['n2'], ['n3']] })
+  expect(buildRegionToggle(['n1', 'c1'], split)).toEqual({ do: 'partition', sides: [['n2'], ['n3']] })
 })
 
 test('a new partition never reconnects two nodes', () => {
-  const ids = nodes.map(({ state: now }) => now.id)
+  const ids = nodes.map(({ state }) => state.id)
   // Side 3 stands for "on no side".
   const anySides = fc.array(fc.nat(3), { minLength: 4, maxLength: 4 })
   fc.assert(
     fc.property(anySides, fc.subarray(ids, { minLength: 1, maxLength: 3 }), (sideOf, group) => {
       const sides = [0, 1, 2].map((side) => ids.filter((_, i) => sideOf[i] === side))
-      const line = separating(group, stubWorld(nodes, { sides }))
-      if (line.do !== 'partition') throw new Error('expected a partition')
+      const partition = buildPartition(group, stubWorld(nodes, { sides }))
+      if (partition.do !== 'partition') throw new Error('expected a partition')
       const reconnected = ids
         .flatMap((a) => ids.map((b) => [a, b] as const))
         .filter(([a, b]) => arePartitioned(a, b, { sides }) || group.includes(a) !== group.includes(b))
-        .filter(([a, b]) => !arePartitioned(a, b, line))
+        .filter(([a, b]) => !arePartitioned(a, b, partition))
       expect(reconnected).toEqual([])
     }),
   )

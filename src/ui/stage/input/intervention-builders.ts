@@ -6,10 +6,7 @@ import { arePartitioned } from '../../../view-model/scene/link-model.ts'
 import { isSameMessageId } from '../../../view-model/scene/packet-model.ts'
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
 
-/** Lines of the script that one stroke on the stage stands for. */
-
-/** How a click names a message: by its birth. */
-export const refOf = ({ from, to, type, sentAt, k, copy }: MessageId) => ({
+export const toMessageRef = ({ from, to, type, sentAt, k, copy }: MessageId) => ({
   from,
   to,
   type,
@@ -18,42 +15,44 @@ export const refOf = ({ from, to, type, sentAt, k, copy }: MessageId) => ({
   ...(copy > 0 && { copy }),
 })
 
-export const dropLine = (birth: MessageId): UntimedIntervention => ({ do: 'drop', ...refOf(birth) })
+export const buildMessageDrop = (messageId: MessageId): UntimedIntervention => ({
+  do: 'drop',
+  ...toMessageRef(messageId),
+})
 
-/** What arrives in this very instant is there before any act. */
-export const catchableIn = ({ inFlight: flights, at }: World): readonly InFlightMessage[] =>
-  flights.filter(({ arrivesAt, heldAt }) => arrivesAt > at || heldAt !== undefined)
+/** Returns the messages that an intervention can still affect. Deliveries at the current instant happen first. */
+export const getInterceptableMessages = ({ inFlight, at }: World): readonly InFlightMessage[] =>
+  inFlight.filter(({ arrivesAt, heldAt }) => arrivesAt > at || heldAt !== undefined)
 
-/** Undefined once nothing can be done to the message any more. */
-export const flightOf = (birth: MessageId, world: World): InFlightMessage | undefined =>
-  catchableIn(world).find((each) => isSameMessageId(each.messageId, birth))
+export const findInterceptableMessage = (messageId: MessageId, world: World): InFlightMessage | undefined =>
+  getInterceptableMessages(world).find((message) => isSameMessageId(message.messageId, messageId))
 
-export type Ends = readonly [NodeId, NodeId]
+export type LinkEnds = readonly [NodeId, NodeId]
 type Sides = readonly NodeId[][]
 
-/** Heals the partition that separates the two nodes, or else the link's own faults. Cuts a healthy link in both directions. */
-export function toggleLine(from: NodeId, to: NodeId, world: World): UntimedIntervention {
-  if (arePartitioned(from, to, world)) return reconnecting([[from, to]], world)
-  return isTroubled(from, to, world) ? { do: 'heal', from, to } : { do: 'cut', from, to }
+/** Builds an intervention that heals the partition or link fault between two nodes, or cuts their link if it is healthy. */
+export function buildLinkToggle(from: NodeId, to: NodeId, world: World): UntimedIntervention {
+  if (arePartitioned(from, to, world)) return buildReconnect([[from, to]], world)
+  return hasLinkFault(from, to, world) ? { do: 'heal', from, to } : { do: 'cut', from, to }
 }
 
-/** Heals the partition if it separates the ends of one of the links, and otherwise each link. */
-export const healing = (links: readonly Ends[], world: World): readonly UntimedIntervention[] =>
+/** Builds interventions that heal the links. If a partition blocks one of them, heals the partition instead. */
+export const buildLinkHeals = (links: readonly LinkEnds[], world: World): readonly UntimedIntervention[] =>
   links.some(([from, to]) => arePartitioned(from, to, world))
-    ? [reconnecting(links, world)]
+    ? [buildReconnect(links, world)]
     : links.map(([from, to]) => ({ do: 'heal', from, to }))
 
-/** Merges the sides that the links connect, earlier links first. Two sides that none of the links connects stay apart. */
-function reconnecting(links: readonly Ends[], world: World): UntimedIntervention {
+/** Merges the partition sides that the links connect, earlier links first. Other sides stay separate. */
+function buildReconnect(links: readonly LinkEnds[], world: World): UntimedIntervention {
   const sideOf = new Map(world.sides.flatMap((side, i) => side.map((id) => [id, i] as const)))
   const pairs = links.map(([a, b]) => [sideOf.get(a) ?? -1, sideOf.get(b) ?? -1] as const)
   const touched = new Set(pairs.flatMap(([p, q]) => [`${p} ${q}`, `${q} ${p}`]))
   let groups = world.sides.map((_, i) => [i])
   for (const pair of pairs) {
-    const [one, other] = pair.map((side) => groups.find((group) => group.includes(side)))
-    if (!one || !other || one === other) continue
-    if (!one.every((p) => other.every((q) => touched.has(`${p} ${q}`)))) continue
-    groups = groups.flatMap((group) => (group === other ? [] : [group === one ? [...one, ...other] : group]))
+    const [first, second] = pair.map((side) => groups.find((group) => group.includes(side)))
+    if (!first || !second || first === second) continue
+    if (!first.every((p) => second.every((q) => touched.has(`${p} ${q}`)))) continue
+    groups = groups.flatMap((group) => (group === second ? [] : [group === first ? [...first, ...second] : group]))
   }
   return withSides(
     groups.map((group) => group.flatMap((i) => world.sides[i] ?? [])),
@@ -63,8 +62,8 @@ function reconnecting(links: readonly Ends[], world: World): UntimedIntervention
 
 /** Replaces the partition, or heals it if only one side is left. Faults on individual links remain. */
 function withSides(sides: Sides, { links }: World): UntimedIntervention {
-  const left = sides.filter((side) => side.length > 0)
-  if (left.length > 1) return { do: 'partition', sides: left }
+  const nonEmpty = sides.filter((side) => side.length > 0)
+  if (nonEmpty.length > 1) return { do: 'partition', sides: nonEmpty }
   return links.length > 0 ? { do: 'heal', partitionOnly: true } : { do: 'heal' }
 }
 
@@ -72,8 +71,8 @@ function withSides(sides: Sides, { links }: World): UntimedIntervention {
  * Partitions `group` from all other nodes. Nodes that are already partitioned from each other stay so. A partition cannot express
  * that a node reaches only some sides, so a node that was on no side joins the largest side of its half.
  */
-export function separating(group: readonly NodeId[], world: World): UntimedIntervention {
-  const ids = world.nodes.map(({ state: now }) => now.id)
+export function buildPartition(group: readonly NodeId[], world: World): UntimedIntervention {
+  const ids = world.nodes.map(({ state }) => state.id)
   const placed = world.sides.flat()
   const split = (half: NodeId[]): Sides => {
     const parts = world.sides.map((side) => half.filter((id) => side.includes(id)))
@@ -88,8 +87,8 @@ export function separating(group: readonly NodeId[], world: World): UntimedInter
 }
 
 /** Partitions a region from all other nodes, or reconnects it to all of them if it is cut off. */
-export function regionLine(region: readonly NodeId[], world: World): UntimedIntervention {
-  if (!isCutOff(region, world)) return separating(region, world)
+export function buildRegionToggle(region: readonly NodeId[], world: World): UntimedIntervention {
+  if (!isRegionIsolated(region, world)) return buildPartition(region, world)
   // A node that is on no side reaches every side.
   const others = world.sides.filter((side) => !side.some((id) => region.includes(id)))
   return withSides(
@@ -99,15 +98,15 @@ export function regionLine(region: readonly NodeId[], world: World): UntimedInte
 }
 
 /** Partitions the nodes along a drawn line. With only two sides, the crack is shown where the line was drawn. */
-export function partingLine(before: readonly NodeId[], along: PartitionPath, world: World): UntimedIntervention {
-  const line = separating(before, world)
-  return line.do === 'partition' && line.sides.length === 2 ? { ...line, along } : line
+export function buildDrawnPartition(group: readonly NodeId[], along: PartitionPath, world: World): UntimedIntervention {
+  const partition = buildPartition(group, world)
+  return partition.do === 'partition' && partition.sides.length === 2 ? { ...partition, along } : partition
 }
 
-/** Nobody in it reaches anybody outside, and they all reach each other. */
-export const isCutOff = (region: readonly NodeId[], { sides, nodes }: World): boolean =>
+/** Whether every node is on a side of the partition and the region is exactly one side. */
+export const isRegionIsolated = (region: readonly NodeId[], { sides, nodes }: World): boolean =>
   sides.flat().length === nodes.length &&
   sides.some((side) => side.length === region.length && side.every((id) => region.includes(id)))
 
-export const isTroubled = (a: NodeId, b: NodeId, { links }: World): boolean =>
+export const hasLinkFault = (a: NodeId, b: NodeId, { links }: World): boolean =>
   links.some((link) => (link.from === a && link.to === b) || (link.from === b && link.to === a))

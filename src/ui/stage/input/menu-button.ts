@@ -1,37 +1,37 @@
 import type { StageTarget } from '../../state/stage-target.ts'
 import { SvgNode } from '../draw/svg-node.ts'
-import { dots } from '../draw/glyphs.ts'
-import { standsFor } from './hit-test.ts'
+import { dotsGlyph } from '../draw/glyphs.ts'
+import { setElementTarget } from './hit-test.ts'
 import { strings } from '../draw/strings.ts'
 
-/** How wide it is, with some air. */
-export const HANDLE = 30
+/** Width of the menu button in pixels, including padding. */
+export const MENU_BUTTON_SIZE = 30
 
-/** The ⋯ beside what is pointed at, focused or selected: the menu for those who do not know the right button. */
-export class Handle {
+/** The ⋯ button beside the hovered, focused or selected target. Opens its context menu without a right click. */
+export class MenuButton {
   private readonly group: SvgNode<'g'>
-  private readonly titled: (thing: string) => string
+  private readonly getLabel: (thing: string) => string
   private target: StageTarget | undefined
 
-  /** The board of the editor has another one, with a sign and words of its own. */
-  constructor(layer: SvgNode, sign = dots, titled = (thing: string) => strings.menuOf({ thing })) {
-    this.titled = titled
+  /** The scenario editor passes its own `glyph` and `getLabel`. */
+  constructor(layer: SvgNode, glyph = dotsGlyph, getLabel = (thing: string) => strings.menuOf({ thing })) {
+    this.getLabel = getLabel
     this.group = layer.add('g', 'handle').setAll({ role: 'button', tabindex: -1, 'aria-label': strings.menu() })
     this.group.add('circle', 'hit').set('r', 22)
     this.group.add('circle', 'disc').set('r', 13)
-    this.group.add('path', 'dots').set('d', sign)
+    this.group.add('path', 'dots').set('d', glyph)
     this.hide()
   }
 
-  isAt(target: EventTarget | null): boolean {
+  contains(target: EventTarget | null): boolean {
     return target instanceof Node && this.group.node.contains(target)
   }
 
   show(target: StageTarget, name: string, x: number, y: number): void {
     if (target !== this.target) {
       this.target = target
-      standsFor(this.group.node, target)
-      this.group.set('aria-label', this.titled(name))
+      setElementTarget(this.group.node, target)
+      this.group.set('aria-label', this.getLabel(name))
     }
     this.group.show(true).moveTo(x, y)
   }

@@ -2,19 +2,25 @@ import { useId, useState } from 'react'
 import { Button } from '../../components/Button.tsx'
 import { Checkbox } from '../../components/Select.tsx'
 import { CheckboxGroup } from '../../components/CheckboxGroup.tsx'
-import { answerTo, choicesLeft, type Answer, type Answers, type FieldSpec } from '../input/actions/action.ts'
+import {
+  getFieldValue,
+  getAvailableChoices,
+  type FormValue,
+  type FormValues,
+  type FormFieldSpec,
+} from '../input/actions/menu-action.ts'
 import { strings } from './strings.ts'
 
 interface ActionFormProps {
   readonly title: string
-  readonly fields: readonly FieldSpec[]
-  readonly onDone: (answers: Answers) => void
+  readonly fields: readonly FormFieldSpec[]
+  readonly onSubmit: (values: FormValues) => void
   readonly onCancel: () => void
 }
 
-/** Asks for what an act still needs; every field comes filled in, so that Enter is enough. */
-export function ActionForm({ title, fields, onDone, onCancel }: ActionFormProps) {
-  const [answers, setAnswers] = useState<Answers>(() =>
+/** A form for the parameters of a menu action. Every field has a default, so Enter alone submits it. */
+export function ActionForm({ title, fields, onSubmit, onCancel }: ActionFormProps) {
+  const [values, setValues] = useState<FormValues>(() =>
     Object.fromEntries(fields.map((field) => [field.name, field.value])),
   )
   return (
@@ -23,15 +29,15 @@ export function ActionForm({ title, fields, onDone, onCancel }: ActionFormProps)
       className="flex w-72 max-w-full flex-col gap-3 px-4 pb-2"
       onSubmit={(event) => {
         event.preventDefault()
-        onDone(answers)
+        onSubmit(values)
       }}
     >
       {fields.map((field) => (
         <Field
           key={field.name}
           field={field}
-          answers={answers}
-          onAnswer={(answer) => setAnswers({ ...answers, [field.name]: answer })}
+          values={values}
+          onChange={(value) => setValues({ ...values, [field.name]: value })}
         />
       ))}
       <div className="flex flex-wrap justify-end gap-2">
@@ -45,18 +51,18 @@ export function ActionForm({ title, fields, onDone, onCancel }: ActionFormProps)
 }
 
 interface FieldProps {
-  readonly field: FieldSpec
-  readonly answers: Answers
-  readonly onAnswer: (answer: Answer) => void
+  readonly field: FormFieldSpec
+  readonly values: FormValues
+  readonly onChange: (value: FormValue) => void
 }
 
-function Field({ field, answers, onAnswer }: FieldProps) {
+function Field({ field, values, onChange }: FieldProps) {
   const id = useId()
-  const answer = answerTo(field, answers)
-  const box = 'min-h-11 w-full rounded-cell border-[1.5px] border-border bg-bg px-3'
+  const current = getFieldValue(field, values)
+  const inputClass = 'min-h-11 w-full rounded-cell border-[1.5px] border-border bg-bg px-3'
   if (field.kind === 'toggle') {
     return (
-      <Checkbox checked={answer === true} onChange={onAnswer}>
+      <Checkbox checked={current === true} onChange={onChange}>
         {field.label}
       </Checkbox>
     )
@@ -66,8 +72,8 @@ function Field({ field, answers, onAnswer }: FieldProps) {
       <CheckboxGroup
         label={field.label}
         options={field.choices}
-        selected={Array.isArray(answer) ? answer : field.value}
-        onChange={onAnswer}
+        selected={Array.isArray(current) ? current : field.value}
+        onChange={onChange}
       />
     )
   }
@@ -78,8 +84,13 @@ function Field({ field, answers, onAnswer }: FieldProps) {
         {field.unit && <span className="text-muted"> ({field.unit})</span>}
       </label>
       {field.kind === 'choice' ? (
-        <select id={id} className={box} value={String(answer)} onChange={(event) => onAnswer(event.target.value)}>
-          {choicesLeft(field, answers).map(({ value, label }) => (
+        <select
+          id={id}
+          className={inputClass}
+          value={String(current)}
+          onChange={(event) => onChange(event.target.value)}
+        >
+          {getAvailableChoices(field, values).map(({ value, label }) => (
             <option key={value} value={value}>
               {label}
             </option>
@@ -88,10 +99,10 @@ function Field({ field, answers, onAnswer }: FieldProps) {
       ) : (
         <input
           id={id}
-          className={`${box} font-mono`}
-          value={String(answer)}
+          className={`${inputClass} font-mono`}
+          value={String(current)}
           inputMode={field.kind === 'number' ? 'decimal' : 'text'}
-          onChange={(event) => onAnswer(event.target.value)}
+          onChange={(event) => onChange(event.target.value)}
           autoComplete="off"
           required={field.kind === 'number'}
           {...(field.kind === 'number' && { type: 'number', step: 'any', min: field.min, max: field.max })}

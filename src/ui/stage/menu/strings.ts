@@ -2,7 +2,7 @@ import { defineStrings } from '../../../lib/i18n.ts'
 
 export const strings = defineStrings('menu', {
   back: 'Back',
-  notThere: 'It is not there any more.',
+  targetGone: 'It is not there any more.',
   faults: 'Faults',
   partition: 'Partition: tick side 1',
   sideA: 'Side 1',
@@ -14,5 +14,5 @@ export const strings = defineStrings('menu', {
   oneLink: 'One link',
   from: 'From',
   to: 'To',
-  twoEnds: 'A link needs two ends.',
+  sameEndsError: 'A link needs two ends.',
 })

@@ -5,9 +5,9 @@ import type { Moment } from '../../../core/engine/timeline.ts'
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import type { Run } from '../../../runtime/run.ts'
 
-type Draw = (sight: OverlayInput) => readonly Visual[]
+type DrawOverlay = (input: OverlayInput) => readonly Visual[]
 
-const files = import.meta.glob<Draw>('../../../content/protocols/*/overlay.ts', { import: 'overlay' })
+const files = import.meta.glob<DrawOverlay>('../../../content/protocols/*/overlay.ts', { import: 'overlay' })
 
 const idsByFile = import.meta.glob<string>('../../../content/protocols/*/overlay.ts', {
   query: '?protocol-id',
@@ -15,29 +15,29 @@ const idsByFile = import.meta.glob<string>('../../../content/protocols/*/overlay
   eager: true,
 })
 
-/** Overlay loaders by protocol id. An overlay loads when it is first shown. */
-const pictures: Readonly<Record<string, () => Promise<Draw>>> = Object.fromEntries(
+const loaders: Readonly<Record<string, () => Promise<DrawOverlay>>> = Object.fromEntries(
   Object.entries(files).map(([file, load]) => [idsByFile[file] ?? file, load]),
 )
-const loaded = new Map<string, Draw>()
+const loaded = new Map<string, DrawOverlay>()
 
-/** Known at once, so that room is made for it from the beginning. */
-export const hasPicture = ({ id }: Protocol): boolean => id in pictures
+/** Whether the protocol has an overlay. Known before it loads, so that the layout can reserve space for it. */
+export const hasProtocolOverlay = ({ id }: Protocol): boolean => id in loaders
 
-export async function loadPicture({ id }: Protocol): Promise<void> {
-  const draw = await pictures[id]?.()
+export async function loadProtocolOverlay({ id }: Protocol): Promise<void> {
+  const draw = await loaders[id]?.()
   if (draw) loaded.set(id, draw)
 }
 
-/** What lies on no node, at the playhead; nothing until it is loaded. */
-export function pictureAt(run: Run, moment: Moment, at: Micros): readonly Visual[] {
+/** Returns the visuals of the protocol's overlay at the playhead. Empty until the overlay has loaded. */
+export function getOverlayVisuals(run: Run, moment: Moment, at: Micros): readonly Visual[] {
   const { plan, timeline } = run
   const { protocol } = plan
   const servers = timeline
     .worldAt(moment)
-    .nodes.flatMap(({ state: now, client }) => (client || now.role === 'newcomer' ? [] : [now]))
-  // By its id: `define` has it meet servers only, which makes another object of it.
-  const kept = <H>(own: Reducer<H>): Reducer<H> => protocol.metrics.find(({ id }) => id === own.id) ?? own
+    .nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
+  // Look up by id: `defineProtocol` wraps each reducer to see only servers, so it is a different object.
+  const registered = <H>(reducer: Reducer<H>): Reducer<H> =>
+    protocol.metrics.find(({ id }) => id === reducer.id) ?? reducer
   const draw = loaded.get(protocol.id)
   return (
     draw?.({
@@ -45,7 +45,7 @@ export function pictureAt(run: Run, moment: Moment, at: Micros): readonly Visual
       endsAt: plan.endsAt,
       servers,
       nameOf: (id) => getNodeName(plan, id),
-      getReducerState: (own) => timeline.reducerStateAt(kept(own), moment),
+      getReducerState: (reducer) => timeline.reducerStateAt(registered(reducer), moment),
     }) ?? []
   )
 }

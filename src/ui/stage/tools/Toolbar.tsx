@@ -6,29 +6,28 @@ import { useUi } from '../../state/ui-store.ts'
 import { intervene } from '../../state/intervene.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import { deactivateTool, activateTool } from './active-tool.ts'
-import { keyOf, tools } from './tool.ts'
+import { toolShortcuts, faultTools } from './fault-tools.ts'
 import { strings } from './strings.ts'
 import './tools.css'
 
-/** Drop, Cut, Kill, Skew: always there, always in the same place. Everything else is one step behind. */
 export function Toolbar() {
   const player = usePlayer()
-  const held = useUi((ui) => ui.tool)
+  const activeTool = useUi((ui) => ui.tool)
   const openDrawer = useUi((ui) => ui.openDrawer)
   const isColumn = useMediaQuery('(min-width: 1000px)')
   const isCut = usePlayerSelector(() => {
     const { sides, links } = player.world()
     return sides.length > 0 || links.some(({ cut }) => cut)
   })
-  const last = tools.length + (isCut ? 1 : 0)
-  // One stop for Tab, where the focus was last; arrows move within.
-  const [stop, setStop] = useState(0)
+  const lastIndex = faultTools.length + (isCut ? 1 : 0)
+  // Roving focus: one tab stop, on the last focused button. Arrow keys move between buttons.
+  const [focusIndex, setFocusIndex] = useState(0)
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    const by = getArrowKeyStep(event, isColumn)
-    if (by === undefined) return
+    const step = getArrowKeyStep(event, isColumn)
+    if (step === undefined) return
     event.preventDefault()
     const buttons = event.currentTarget.querySelectorAll('button')
-    buttons[(stop + by + buttons.length) % buttons.length]?.focus()
+    buttons[(focusIndex + step + buttons.length) % buttons.length]?.focus()
   }
   return (
     <div
@@ -39,15 +38,15 @@ export function Toolbar() {
       onKeyDown={onKeyDown}
       className="page-tools"
     >
-      {tools.map((tool, place) => (
+      {faultTools.map((tool, index) => (
         <button
           key={tool}
           type="button"
           className="tool"
-          tabIndex={place === stop ? 0 : -1}
-          aria-pressed={held === tool}
-          aria-keyshortcuts={keyOf[tool]}
-          onFocus={() => setStop(place)}
+          tabIndex={index === focusIndex ? 0 : -1}
+          aria-pressed={activeTool === tool}
+          aria-keyshortcuts={toolShortcuts[tool]}
+          onFocus={() => setFocusIndex(index)}
           onClick={() => activateTool(player, tool)}
         >
           <Icon name={tool} size={28} />
@@ -58,8 +57,8 @@ export function Toolbar() {
         <button
           type="button"
           className="tool"
-          tabIndex={stop === tools.length ? 0 : -1}
-          onFocus={() => setStop(tools.length)}
+          tabIndex={focusIndex === faultTools.length ? 0 : -1}
+          onFocus={() => setFocusIndex(faultTools.length)}
           onClick={() => {
             deactivateTool(player)
             intervene(player, { do: 'heal' })
@@ -72,9 +71,9 @@ export function Toolbar() {
       <button
         type="button"
         className="tool"
-        tabIndex={stop >= last ? 0 : -1}
+        tabIndex={focusIndex >= lastIndex ? 0 : -1}
         aria-label={strings.more()}
-        onFocus={() => setStop(last)}
+        onFocus={() => setFocusIndex(lastIndex)}
         onClick={() => openDrawer('faults')}
       >
         <Icon name="more" size={24} />

@@ -3,18 +3,18 @@ import { intervene } from '../../state/intervene.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageTarget } from '../../state/stage-target.ts'
 import { useUi } from '../../state/ui-store.ts'
-import { interventionForTool, fits, formOf, meantBy, standStill } from './tool.ts'
+import { interventionForTool, canApplyTool, getToolForm, resolveToolTarget, pauseAtMessage } from './fault-tools.ts'
 import type { FaultTool } from '../../state/stage-target.ts'
 
-/** The run went on when the tool was taken, and does so again afterwards. */
+/** Whether the run was playing when the tool was activated. If so, playback resumes afterwards. */
 let wasPlaying = false
 
-/** Into the hand, or back where it is there already. */
+/** Activates the tool and pauses the run, or deactivates the tool if it is already active. */
 export function activateTool(player: Player, tool: FaultTool): void {
-  const { tool: held } = useUi.getState()
-  if (held === tool) return deactivateTool(player)
-  if (!held) wasPlaying = player.getState().status === 'playing'
-  if (tool === 'drop') standStill(player)
+  const { tool: active } = useUi.getState()
+  if (active === tool) return deactivateTool(player)
+  if (!active) wasPlaying = player.getState().status === 'playing'
+  if (tool === 'drop') pauseAtMessage(player)
   else player.pause()
   useUi.setState({ tool, menu: null })
 }
@@ -25,17 +25,20 @@ export function deactivateTool(player: Player): void {
   if (wasPlaying) player.play()
 }
 
-/** Uses what is in the hand. Whether there was anything: what it does not fit is left alone. */
-export function applyActiveTool(player: Player, pointed: StageTarget | undefined, client: Point): boolean {
+/**
+ * Applies the active tool to the clicked target, or opens a form if the tool needs more input. Returns true if a tool
+ * was active, even if it does not apply to this target.
+ */
+export function applyActiveTool(player: Player, clicked: StageTarget | undefined, pointer: Point): boolean {
   const { tool, openMenu } = useUi.getState()
   if (!tool) return false
-  const target = pointed && meantBy(tool, pointed)
+  const target = clicked && resolveToolTarget(tool, clicked)
   const world = player.world()
   const { plan } = player.run()
-  if (!target || !fits(tool, target, world, plan)) return true
-  const line = interventionForTool(tool, target, world)
-  if (line) intervene(player, line)
+  if (!target || !canApplyTool(tool, target, world, plan)) return true
+  const intervention = interventionForTool(tool, target, world)
+  if (intervention) intervene(player, intervention)
   deactivateTool(player)
-  if (!line) openMenu(target, client, formOf(tool, target, world, plan))
+  if (!intervention) openMenu(target, pointer, getToolForm(tool, target, world, plan))
   return true
 }

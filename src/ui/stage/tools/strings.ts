@@ -21,9 +21,9 @@ export const strings = defineStrings('tools', {
   cutByTouch: 'Or tap a link. A link that is cut is healed.',
   killByTouch: 'Tap one. One that is down starts again.',
   skewByTouch: 'Tap one.',
-  nothingSent: 'No message is under way from here on.',
+  noMessagesInFlight: 'No message is under way from here on.',
   cutHiddenLinks: 'The links are not shown here. Draw across the whole cluster. A second line heals the partition.',
   noLinks: 'There is no link to cut here.',
-  putBack: 'Put back',
+  cancelTool: 'Put back',
   escape: 'Esc',
 })

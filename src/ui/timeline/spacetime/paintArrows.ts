@@ -4,7 +4,7 @@ import { rectAround, type Point } from '../../../view-model/scene/layout/geometr
 import type { MessageArrow } from '../../../view-model/scene/spacetime/message-arrows.ts'
 import { getArrowPoints } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { getLaneStateAt, getLaneSpans } from '../../../view-model/scene/spacetime/lane-spans.ts'
-import { endings, pause } from '../../stage/draw/glyphs.ts'
+import { undeliveredGlyphs, pauseGlyph } from '../../stage/draw/glyphs.ts'
 import type { Labels } from './labels.ts'
 import type { Palette } from './palette.ts'
 import { outlineOf, type Pen, type Stroke } from './pen.ts'
@@ -92,7 +92,7 @@ function strokeOf(
   return { color: lossColor(end.outcome, palette), widthPx, dash: [2, 4] }
 }
 
-const lossColor = (how: keyof typeof endings, palette: Palette): string =>
+const lossColor = (how: keyof typeof undeliveredGlyphs, palette: Palette): string =>
   how === 'dropped' ? palette.ink : how === 'refused' ? palette.muted : palette.lost
 
 const HEAD_PX = 7
@@ -133,7 +133,7 @@ function paintEnd(pen: Pen, picture: Picture, { arrow, corners, routine, color }
   if (end) {
     const stroke: Stroke = { color: lossColor(end.outcome, palette), widthPx: 1.5 }
     const scale = (routine || picture.isFar ? 0.34 : 0.5) * unit
-    const { outline, sign } = endings[end.outcome]
+    const { outline, symbol: sign } = undeliveredGlyphs[end.outcome]
     pen.sign(outline, at, scale, palette.bg, end.outcome === 'lost' ? { ...stroke, dash: [0.1, 3] } : stroke)
     pen.sign(sign, at, scale, undefined, { ...stroke, widthPx: end.outcome === 'lost' ? 2.5 : 1.75 })
     return
@@ -141,7 +141,7 @@ function paintEnd(pen: Pen, picture: Picture, { arrow, corners, routine, color }
   const [, hold] = corners
   if (heldAt !== undefined && heldAt < now && hold) {
     pen.areas([outlineOf(rectAround(hold, 7 * unit, 7 * unit))], palette.bg)
-    pen.sign(pause, hold, unit, undefined, { color: palette.ink, widthPx: 2.25 })
+    pen.sign(pauseGlyph, hold, unit, undefined, { color: palette.ink, widthPx: 2.25 })
     return
   }
   pen.lines([headOf(corners, HEAD_PX * unit * 1.1, 0.5)], { color, widthPx: 1.75 })

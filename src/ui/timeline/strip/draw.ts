@@ -1,6 +1,6 @@
-import { SvgNode, rounded } from '../../stage/draw/svg-node.ts'
-import { fitted, textWidth } from '../../stage/draw/text-measure.ts'
-import { wrapped } from '../../stage/draw/wrap.ts'
+import { SvgNode, roundToTenth } from '../../stage/draw/svg-node.ts'
+import { truncateToWidth, textWidth } from '../../stage/draw/text-measure.ts'
+import { wrapText } from '../../stage/draw/wrap-text.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { StripSpec } from '../../../view-model/essay/figure.ts'
 import { joinWithCommas } from '../../../view-model/scene/display-names.ts'
@@ -41,7 +41,7 @@ export function drawStrip(svg: SVGSVGElement, strip: Strip, spec: StripSpec, box
   const xOf = (at: Micros) => left + share(at) * (right - left)
   const sheet: Sheet = { px, left, right, pitch, bar: Math.min(pitch * 0.68, MOST_BAR * px), xOf }
 
-  const root = new SvgNode('g', 'strip').set('font-size', rounded(px))
+  const root = new SvgNode('g', 'strip').set('font-size', roundToTenth(px))
   const top = (box.height - fixed - pitch * rows + MARGIN * px) / 2
   const grid = root.add('g', 'strip-axis').set('aria-hidden', 'true')
   const stretches: (readonly [number, number])[] = []
@@ -50,7 +50,7 @@ export function drawStrip(svg: SVGSVGElement, strip: Strip, spec: StripSpec, box
     if (title !== '') {
       y += TITLE * px
       const heading = root.add('text', 'strip-title').setText(title)
-      heading.setAll({ x: rounded(MARGIN * px), y: rounded(y - 0.4 * px) })
+      heading.setAll({ x: roundToTenth(MARGIN * px), y: roundToTenth(y - 0.4 * px) })
     }
     stretches.push([y, y + rowsOf(own) * pitch])
     drawOverlaps(root, own, y, sheet)
@@ -86,14 +86,14 @@ function drawAxis(
   const every = step * tickEvery(((right - left) * step) / (to - from), room)
   const bottom = stretches.at(-1)?.[1] ?? 0
   for (let passed = 0; passed <= to - from; passed += every) {
-    const x = rounded(xOf(from + passed))
-    const down = stretches.map(([upper, lower]) => `M${x},${rounded(upper)} V${rounded(lower)}`)
+    const x = roundToTenth(xOf(from + passed))
+    const down = stretches.map(([upper, lower]) => `M${x},${roundToTenth(upper)} V${roundToTenth(lower)}`)
     layer.add('path', 'strip-grid').set('d', down.join(' '))
     const text = passed === 0 ? '0' : lengthText(passed, spec, unit)
     if (x + textWidth(text, px) / 2 > right + MARGIN * px) continue
     layer
       .add('text', 'strip-tick')
-      .setAll({ x, y: rounded(bottom + 1.3 * px) })
+      .setAll({ x, y: roundToTenth(bottom + 1.3 * px) })
       .setText(text)
   }
 }
@@ -105,10 +105,10 @@ function drawOverlaps(layer: SvgNode, lanes: readonly StripLane[], top: number, 
     for (const b of reigns.slice(i + 1)) {
       const [x, end] = [xOf(Math.max(a.from, b.from)), xOf(Math.min(a.to, b.to))]
       const shade = {
-        x: rounded(x),
-        y: rounded(top),
-        width: rounded(end - x),
-        height: rounded(lanes.length * pitch),
+        x: roundToTenth(x),
+        y: roundToTenth(top),
+        width: roundToTenth(end - x),
+        height: roundToTenth(lanes.length * pitch),
       }
       if (end > x) layer.add('rect', 'strip-both').setAll(shade)
     }
@@ -124,12 +124,12 @@ function drawLane(layer: SvgNode, lane: StripLane, y: number, { extent: [from, t
   group.setAll({ 'data-node': lane.node ?? '', 'data-client': String(lane.isClient) })
   group.set('aria-label', told.length > 0 ? strings.lane({ name: lane.name, bars: joinWithCommas(told) }) : lane.name)
   const room = left - 1.5 * MARGIN * px
-  const lines = wrapped(lane.name, (line) => textWidth(line, px) <= room, 2)
+  const lines = wrapText(lane.name, (line) => textWidth(line, px) <= room, 2)
   for (const [i, line] of lines.entries()) {
-    const name = group.add('text', 'strip-name').setText(fitted(line, px, room))
-    name.setAll({ x: rounded(left - 0.6 * px), y: rounded(px * (0.35 + 1.1 * (i - (lines.length - 1) / 2))) })
+    const name = group.add('text', 'strip-name').setText(truncateToWidth(line, px, room))
+    name.setAll({ x: roundToTenth(left - 0.6 * px), y: roundToTenth(px * (0.35 + 1.1 * (i - (lines.length - 1) / 2))) })
   }
-  group.add('path', 'strip-line').set('d', `M${rounded(left)},0 H${rounded(right)}`)
+  group.add('path', 'strip-line').set('d', `M${roundToTenth(left)},0 H${roundToTenth(right)}`)
   if (lane.queue) drawQueue(group, lane.queue, sheet)
   // One path for each kind: there may be a thousand bars.
   for (const is of new Set(bars.map((bar) => bar.is))) {
@@ -138,7 +138,7 @@ function drawLane(layer: SvgNode, lane: StripLane, y: number, { extent: [from, t
   }
   for (const bar of bars) write(group, bar, bars, sheet)
   for (const at of lane.dots.filter((each) => from <= each && each <= to)) {
-    const dot = { cx: rounded(xOf(at)), cy: rounded(height / 2), r: rounded(px * 0.3) }
+    const dot = { cx: roundToTenth(xOf(at)), cy: roundToTenth(height / 2), r: roundToTenth(px * 0.3) }
     group.add('circle', 'strip-dot').setAll(dot)
   }
 }
@@ -148,11 +148,11 @@ function drawQueue(lane: SvgNode, queue: readonly Waiting[], { px, pitch, xOf }:
   const [first, last] = [queue[0], queue.at(-1)]
   if (!first || !last) return
   const most = Math.max(LONG_QUEUE, ...queue.map(({ count }) => count))
-  const yOf = (count: number) => rounded(-(count / most) * ((QUEUE_ROWS - 0.5) * pitch - 1.5 * px))
-  const ridge = queue.map(({ at, count }) => `L${rounded(xOf(at))},${yOf(count)}`).join('')
-  lane.add('path', 'strip-queue').set('d', `M${rounded(xOf(first.at))},0${ridge}V0z`)
+  const yOf = (count: number) => roundToTenth(-(count / most) * ((QUEUE_ROWS - 0.5) * pitch - 1.5 * px))
+  const ridge = queue.map(({ at, count }) => `L${roundToTenth(xOf(at))},${yOf(count)}`).join('')
+  lane.add('path', 'strip-queue').set('d', `M${roundToTenth(xOf(first.at))},0${ridge}V0z`)
   const text = strings.inQueue({ count: last.count })
-  const x = rounded(xOf(last.at) - textWidth(text, px) / 2)
+  const x = roundToTenth(xOf(last.at) - textWidth(text, px) / 2)
   lane
     .add('text', 'strip-text')
     .setAll({ x, y: yOf(last.count) - px * 0.5, 'data-where': 'beside' })
@@ -165,8 +165,8 @@ const [THINNEST, SEAM] = [1, 1.5]
 
 function outlineOf({ from, to }: Bar, { bar, xOf }: Sheet): string {
   const whole = xOf(to) - xOf(from)
-  const width = rounded(whole > 3 * SEAM ? whole - SEAM : Math.max(whole + 0.1, THINNEST))
-  return `M${rounded(xOf(from))},${rounded(-bar / 2)}h${width}v${rounded(bar)}h${-width}z`
+  const width = roundToTenth(whole > 3 * SEAM ? whole - SEAM : Math.max(whole + 0.1, THINNEST))
+  return `M${roundToTenth(xOf(from))},${roundToTenth(-bar / 2)}h${width}v${roundToTenth(bar)}h${-width}z`
 }
 
 /** On the bar; or, where it matters, beside it if nothing is there, else above it. */
@@ -175,7 +175,7 @@ function write(lane: SvgNode, bar: Bar, all: readonly Bar[], { px, left, right, 
   const wide = textWidth(bar.text, px) + 0.6 * px
   const put = (x: number, where: string, y = px * 0.35): void => {
     const text = lane.add('text', 'strip-text').setText(bar.text)
-    text.setAll({ x: rounded(x), y: rounded(y), 'data-is': bar.is, 'data-where': where })
+    text.setAll({ x: roundToTenth(x), y: roundToTenth(y), 'data-is': bar.is, 'data-where': where })
   }
   if (bar.text === '') return
   if (wide <= end - start && height >= px * 1.1) return put((start + end) / 2, 'on')

@@ -1,5 +1,5 @@
-import { watchSize } from '../../stage/draw/resize-observer.ts'
-import type { MountedFigure } from '../../stage/figure/mount.ts'
+import { observeStageSize } from '../../stage/draw/resize-observer.ts'
+import type { MountedFigure } from '../../stage/figure/mount-figure.ts'
 import type { StripSpec } from '../../../view-model/essay/figure.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { drawStrip } from './draw.ts'
@@ -10,14 +10,14 @@ import './strip.css'
 export function mountStrip(svg: SVGSVGElement, run: Run, spec: StripSpec): MountedFigure {
   const strip = stripOf(run, spec)
   svg.dataset['figure'] = 'seen'
-  const size = watchSize(svg, (box) => drawStrip(svg, strip, spec, box))
+  const size = observeStageSize(svg, (box) => drawStrip(svg, strip, spec, box))
   return {
     pointAt(id) {
       const lanes = [...svg.querySelectorAll<SVGElement>('.strip-lane')]
       const isThere = lanes.some(({ dataset }) => dataset['node'] === id)
       for (const { dataset } of lanes) dataset['back'] = String(isThere && dataset['node'] !== id)
     },
-    stop() {
+    unmount() {
       size.stop()
       svg.replaceChildren()
     },

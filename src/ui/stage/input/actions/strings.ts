@@ -1,12 +1,11 @@
 import { defineStrings } from '../../../../lib/i18n.ts'
 
-/** What can be done, as menus and forms name it. */
 export const strings = defineStrings('actions', {
   ms: 'ms',
   percent: '%',
   kbps: 'kbit/s',
   ppm: 'ppm',
-  asksMore: '{act}…',
+  withEllipsis: '{act}…',
 
   crash: 'Crash',
   crashHint: 'Memory is gone, the disk stays.',
@@ -27,16 +26,16 @@ export const strings = defineStrings('actions', {
   healAll: 'Heal the whole network',
   slow: 'Slow…',
   slowHint: '0 ends it.',
-  morePerEvent: 'Extra time per event',
+  extraTimePerEvent: 'Extra time per event',
   skew: 'Skew the clock…',
-  aheadBy: 'Ahead of the true time by',
+  clockOffset: 'Ahead of the true time by',
   drift: 'Drift…',
   driftHint: '10,000 ppm is 1 %.',
-  fastBy: 'Its clock runs fast by',
+  driftRate: 'Its clock runs fast by',
 
   client: 'Client',
   to: 'Ask',
-  whomItKnows: 'the server it knows',
+  defaultServer: 'the server it knows',
   key: 'Key',
   value: 'Value',
   expected: 'If it is',
@@ -50,7 +49,7 @@ export const strings = defineStrings('actions', {
   slowDown: 'Slow down…',
   extraDelay: 'Extra delay',
   lossy: 'Lose messages…',
-  lostByChance: 'Lost by chance',
+  lossRate: 'Lost by chance',
   narrow: 'Narrow…',
   narrowHint: 'Messages queue for the wire.',
   bandwidth: 'Bandwidth',

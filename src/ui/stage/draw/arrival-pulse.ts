@@ -1,0 +1,50 @@
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { SvgNode, roundToTenth } from './svg-node.ts'
+import { easedProgress, type Animator } from './animator.ts'
+
+const PULSE_MS = 120
+/** Minimum time between two message arrivals for the second one to pulse. */
+const MIN_INTERVAL_MS = 400
+
+/** Pulses a node's rim when a message arrives, and delays the node's redraw until the pulse ends. */
+export class ArrivalPulse {
+  private readonly wave: SvgNode<'rect'>
+  private readonly animator: Animator
+  private lastArrivalAt = -Infinity
+  private pending: (() => void) | undefined
+
+  constructor(group: SvgNode, animator: Animator) {
+    this.wave = group.addLazy('rect', 'wave')
+    this.animator = animator
+  }
+
+  play(radius: number, isRound: boolean, { unit }: StageSizes): void {
+    const now = this.animator.now()
+    const isTooFrequent = now - this.lastArrivalAt < MIN_INTERVAL_MS
+    this.lastArrivalAt = now
+    if (isTooFrequent) return
+    const half = roundToTenth(radius)
+    this.wave.setAll({ x: -half, y: -half, width: half * 2, height: half * 2 })
+    this.wave.set('rx', isRound ? half : roundToTenth(half * 0.35))
+    const draw = (elapsedMs: number): void => {
+      const progress = easedProgress(elapsedMs, 0, PULSE_MS)
+      const scale = Math.round((1 + (9 * unit * progress) / half) * 1000) / 1000
+      this.wave
+        .show(progress < 1)
+        .setAll({ transform: `scale(${scale})`, 'stroke-opacity': roundToTenth(1 - progress) })
+    }
+    this.animator.run(PULSE_MS, draw, () => this.flush())
+  }
+
+  /** Runs the callback when the current pulse ends, or immediately if there is none or `isLive` is false. */
+  runAfter(pending: () => void, isLive: boolean): void {
+    this.pending = pending
+    if (!isLive || !this.animator.isRunning) this.flush()
+  }
+
+  private flush(): void {
+    const { pending } = this
+    this.pending = undefined
+    pending?.()
+  }
+}

@@ -1,0 +1,68 @@
+import { arc } from 'd3-shape'
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { placeCountdown, type CountdownPlacement } from '../../../view-model/scene/layout/place-countdown.ts'
+import { rectAround } from '../../../view-model/scene/layout/geometry.ts'
+import { discOccupancy, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import type { CountdownModel } from '../../../view-model/scene/node-model.ts'
+import { SvgNode, roundToTenth } from './svg-node.ts'
+import { textWidth } from './text-measure.ts'
+
+/** Number of distinct angles at which the sector is drawn. */
+const STEPS = 120
+
+/** Draws a pie chart beside a node that shows the time left on a lease or timeout. */
+export class CountdownRenderer {
+  private readonly group: SvgNode<'g'>
+  private readonly rim: SvgNode<'circle'>
+  private readonly sector: SvgNode<'path'>
+  private readonly text: SvgNode<'text'>
+  private layout: StageLayout | undefined
+  private widest = ''
+  private countdownNodes: readonly NodeId[] = []
+  private placement: CountdownPlacement | undefined
+
+  constructor(parent: SvgNode) {
+    this.group = parent.addLazy('g', 'dial')
+    this.rim = this.group.add('circle', 'rim')
+    this.sector = this.group.add('path', 'part')
+    this.text = this.group.add('text', 'word')
+  }
+
+  /** Draws the countdown and returns the covered areas, relative to the node. `rim` is the node's radius. */
+  draw(
+    countdown: CountdownModel | undefined,
+    id: NodeId,
+    rim: number,
+    layout: StageLayout,
+    countdownNodes: readonly NodeId[],
+  ): readonly Occupancy[] {
+    const { small, crowded } = layout.sizes
+    this.group.show(countdown !== undefined && !crowded)
+    if (!countdown || crowded) return []
+    const widest = countdown.text.replace(/[\d.]+/, '0.00')
+    const isSame = layout === this.layout && widest === this.widest && countdownNodes === this.countdownNodes
+    if (!this.placement || !isSame) {
+      this.layout = layout
+      this.countdownNodes = countdownNodes
+      this.widest = widest
+      this.placement = placeCountdown(id, rim, textWidth(widest, small), layout, countdownNodes)
+    }
+    const { radius, towards, x, y, showsLabel } = this.placement
+    this.group.moveTo(x, y)
+    this.rim.set('r', roundToTenth(radius))
+    const endAngle = (Math.round(countdown.fractionLeft * STEPS) / STEPS) * 2 * Math.PI
+    this.sector.set('d', arc()({ innerRadius: 0, outerRadius: radius, startAngle: 0, endAngle }) ?? '')
+    this.text.show(showsLabel)
+    const face = discOccupancy({ x, y }, radius)
+    if (!showsLabel) return [face]
+    const textOffset = radius + small * 0.4
+    this.text.setAll({ x: roundToTenth(towards === 'left' ? -textOffset : textOffset), y: roundToTenth(small * 0.35) })
+    this.text
+      .set('text-anchor', towards === 'left' ? 'end' : 'start')
+      .set('font-size', small)
+      .setText(countdown.text)
+    const half = textWidth(widest, small) / 2
+    return [face, rectAround({ x: x + (towards === 'left' ? -1 : 1) * (textOffset + half), y }, half, small * 0.6)]
+  }
+}

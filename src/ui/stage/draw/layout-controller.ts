@@ -1,0 +1,178 @@
+import { interpolateNumber } from 'd3-interpolate'
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import type { World } from '../../../core/engine/world.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { getEffectivePartition } from '../../../view-model/scene/link-model.ts'
+import { usesRingLayout } from '../../../view-model/scene/layout/ring-threshold.ts'
+import { fitNodesToStage, scaleFontForNodeCount } from '../../../view-model/scene/layout/fit-to-stage.ts'
+import type { Rect } from '../../../view-model/scene/layout/geometry.ts'
+import {
+  layOutSmallCluster,
+  applyPartitionToLayout,
+  type StageLayout,
+} from '../../../view-model/scene/layout/stage-layout.ts'
+import type { LayoutNode } from '../../../view-model/scene/layout/stage-columns.ts'
+import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { splitStageForOverlay } from '../../../view-model/scene/overlay-layout.ts'
+import type { NodePositions } from '../../../view-model/scene/link-geometry.ts'
+import { markPagePartLoading } from '../../browser/prerender-handoff.ts'
+import { nameFitsInDisc } from './node-shapes.ts'
+import type { PartitionLayer } from './partition-layer.ts'
+import { easedProgress, type Animator } from './animator.ts'
+
+const MOVE_MS = 250
+
+/** Computes and animates node positions. Nodes move when one joins or leaves, but not for a partition. */
+export class LayoutController {
+  layout: StageLayout | undefined
+  /** Current node positions, interpolated during an animation. */
+  positions: NodePositions = new Map()
+  overlayRect: Rect | undefined
+  private readonly partitionLayer: PartitionLayer
+  private readonly onMove: () => void
+  private readonly animator: Animator
+  private stageBox: StageBox | undefined
+  private nodeBox: StageBox | undefined
+  private baseLayout: StageLayout | undefined
+  private layoutNodes: readonly LayoutNode[] = []
+  private partitionKey = ''
+  private nodeIdsKey = ''
+  private animateNextLayout = false
+  private readonly onLoad: () => void
+  /** The layout for large clusters. Loaded lazily, because few scenarios need it. */
+  private ringLayout: typeof layOutSmallCluster | undefined
+
+  /** `onMove` is called when an animation changes `positions`, and `onLoad` when the ring layout has loaded. */
+  constructor(partitionLayer: PartitionLayer, animator: Animator, onMove: () => void, onLoad: () => void) {
+    this.partitionLayer = partitionLayer
+    this.onMove = onMove
+    this.onLoad = onLoad
+    this.animator = animator
+  }
+
+  dispose(): void {
+    this.animator.stop()
+    this.partitionLayer.dispose()
+  }
+
+  /** Sets the stage's size. Nodes animate if only the height changed (the caption resized); otherwise they jump. */
+  resize(box: StageBox): void {
+    const { stageBox } = this
+    this.animateNextLayout =
+      stageBox?.width === box.width && stageBox.scale === box.scale && stageBox.height !== box.height
+    this.stageBox = box
+    this.splitBox(this.overlayRect !== undefined)
+  }
+
+  private splitBox(hasOverlay: boolean): void {
+    if (!this.stageBox) return
+    const { nodes, overlay } = splitStageForOverlay(this.stageBox)
+    this.nodeBox = hasOverlay ? nodes : this.stageBox
+    this.overlayRect = hasOverlay ? overlay : undefined
+    this.baseLayout = undefined
+  }
+
+  /** Updates the layout and the partition. Animates partition changes only if `isLive` (not after a seek). */
+  update(world: World, plan: Plan, hasOverlay: boolean, isLive: boolean): void {
+    if (hasOverlay !== (this.overlayRect !== undefined)) this.splitBox(hasOverlay)
+    const hasMoved = this.layOutNodes(world, plan)
+    const partition = getEffectivePartition(world, plan)
+    const sides = JSON.stringify(partition)
+    if (!this.baseLayout || (!hasMoved && sides === this.partitionKey)) return
+    const isFirst = this.layout === undefined || this.layout.box !== this.baseLayout.box
+    this.partitionKey = sides
+    this.layout = applyPartitionToLayout(this.baseLayout, this.layoutNodes, partition.sides, partition.along)
+    this.partitionLayer.update(this.layout, isFirst || !isLive)
+  }
+
+  /** Recomputes the layout if the nodes or the stage's size changed. Returns whether it did. */
+  private layOutNodes({ nodes }: World, plan: Plan): boolean {
+    if (!this.nodeBox) return false
+    const ids = nodes.map((view) => view.state.id).join()
+    if (this.baseLayout && ids === this.nodeIdsKey) return false
+    const layOut = this.getLayoutFunction(nodes.length)
+    if (!layOut) return false
+    const planned = new Map(plan.nodes.map((node) => [node.id, node]))
+    const layoutNodes = nodes.map(({ state: { id }, client }) => ({
+      ...planned.get(id),
+      id,
+      client,
+      name: getNodeName(plan, id),
+    }))
+    const isExact = plan.scenario.stage?.exact
+    const next = findLegibleLayout(
+      scaleFontForNodeCount(this.nodeBox, nodes.length),
+      (box) => layOut(fitNodesToStage(layoutNodes, box, isExact), getAuthoredSides(plan), box),
+      layoutNodes,
+    )
+    this.layoutNodes = fitNodesToStage(layoutNodes, next.box, isExact)
+    if (this.baseLayout || this.animateNextLayout) this.moveTo(next.positions)
+    else {
+      this.animator.stop()
+      this.positions = next.positions
+    }
+    this.animateNextLayout = false
+    this.baseLayout = next
+    this.nodeIdsKey = ids
+    return true
+  }
+
+  /** Returns the layout function for this many nodes, or `undefined` while it is loading. */
+  private getLayoutFunction(nodeCount: number): typeof layOutSmallCluster | undefined {
+    if (!usesRingLayout(nodeCount)) return layOutSmallCluster
+    if (this.ringLayout) return this.ringLayout
+    const load = async () => {
+      const markLoaded = markPagePartLoading()
+      const { layOutLargeCluster } = await import('../../../view-model/scene/layout/ring-layout.ts')
+      this.ringLayout = layOutLargeCluster
+      this.onLoad()
+      markLoaded()
+    }
+    void load()
+    return undefined
+  }
+
+  private moveTo(next: NodePositions): void {
+    const from = this.positions
+    this.animator.run(MOVE_MS, (elapsedMs) => {
+      const progress = easedProgress(elapsedMs, 0, MOVE_MS)
+      this.positions = progress === 1 ? next : interpolatePositions(from, next, progress)
+      this.onMove()
+    })
+  }
+}
+
+/** Returns the sides of the authored script's first partition, so that they are laid out apart from the start. */
+const getAuthoredSides = ({ authored }: Plan): readonly (readonly NodeId[])[] =>
+  authored.script.find((intervention) => intervention.do === 'partition')?.sides ?? []
+
+const interpolatePositions = (from: NodePositions, to: NodePositions, progress: number): NodePositions =>
+  new Map(
+    [...to].map(([id, target]) => {
+      const { x, y } = from.get(id) ?? target
+      return [id, { x: interpolateNumber(x, target.x)(progress), y: interpolateNumber(y, target.y)(progress) }]
+    }),
+  )
+
+const SHRINK_FACTOR = 0.92
+/** Server discs may shrink to this fraction of their radius before the text is made smaller. */
+const MIN_RADIUS_FRACTION = 0.5
+
+/** Returns the layout with the largest text at which every server's name fits on or beside its disc. */
+function findLegibleLayout(
+  box: StageBox,
+  layOut: (box: StageBox) => StageLayout,
+  nodes: readonly (LayoutNode & { readonly name: string })[],
+): StageLayout {
+  const { minScale = box.scale } = box
+  const layout = layOut(box)
+  const isNamed = nodes.every(
+    ({ id, client, name }) =>
+      client || nameFitsInDisc(name, layout.sizes) || (layout.slots.get(id)?.text.lines ?? 0) > 0,
+  )
+  if (isNamed || box.scale <= minScale) return layout
+  if (box.minRadiusFraction === undefined)
+    return findLegibleLayout({ ...box, minRadiusFraction: MIN_RADIUS_FRACTION }, layOut, nodes)
+  return findLegibleLayout({ ...box, scale: Math.max(box.scale * SHRINK_FACTOR, minScale) }, layOut, nodes)
+}

@@ -1,0 +1,32 @@
+import type { Point } from '../../../view-model/scene/layout/geometry.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { getDiscCrackPoints } from './crash-effect.ts'
+import type { SvgNode } from './svg-node.ts'
+import { easedProgress, type Animator } from './animator.ts'
+
+/** Presses shorter than this are clicks and show no crack. */
+const CLICK_MS = 200
+
+/** Animates a crack growing through a server during a long press. */
+export class LongPressEffect {
+  private readonly crack: SvgNode<'path'>
+  private readonly animator: Animator
+
+  constructor(layer: SvgNode, animator: Animator) {
+    this.crack = layer.addLazy('path', 'strain').set('pathLength', 1)
+    this.animator = animator
+  }
+
+  begin(position: Point, { radius }: StageSizes, durationMs: number): void {
+    this.crack.set('d', `M${getDiscCrackPoints(radius)}`).moveTo(position.x, position.y)
+    this.animator.run(durationMs, (elapsedMs) => {
+      const progress = easedProgress(elapsedMs, CLICK_MS, durationMs)
+      this.crack.show(progress > 0).set('stroke-dasharray', `${Math.round(progress * 100) / 100} 1`)
+    })
+  }
+
+  end(): void {
+    this.animator.stop()
+    this.crack.show(false)
+  }
+}

@@ -1,0 +1,127 @@
+import type { Point } from '../../../view-model/scene/layout/geometry.ts'
+import type { CellSlot } from '../../../view-model/scene/layout/node-slots.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { stackCollections } from '../../../view-model/scene/layout/collection-stack.ts'
+import type { ItemGroup, CollectionModel } from '../../../view-model/scene/node-storage.ts'
+import type { SvgNode } from './svg-node.ts'
+import { easedProgress, type Animator } from './animator.ts'
+import { layOutCollection, CollectionRenderer, type CollectionLayout } from './collection-renderer.ts'
+import { getItemWidth } from './item-renderer.ts'
+
+const SLIDE_MS = 500
+
+/** Lays out a node's collections. `slot` is in stage coordinates; the result is relative to the node's `position`. */
+export const layOutNodeCollections = (
+  collections: readonly CollectionModel[],
+  slot: CellSlot,
+  position: Point,
+  sizes: StageSizes,
+): readonly CollectionLayout[] =>
+  stackCollections(collections, slot, sizes).entries.map(({ collection, centerY, lines }, i) => {
+    const y = slot.y - position.y - sizes.cellHeight / 2 + centerY
+    // Only the first row may be wider than the slot.
+    const { stretch, ...rest } = slot
+    const wider = i === 0 &&
+      stretch && { stretch: { left: stretch.left - position.x, right: stretch.right - position.x } }
+    return layOutCollection(collection, { ...rest, ...wider, x: slot.x - position.x, y }, lines, sizes)
+  })
+
+/** Like `layOutNodeCollections`, but wraps the first row if it is too wide and all of its lines fit. */
+export const layOutWrappedCollections: typeof layOutNodeCollections = (collections, slot, position, sizes) => {
+  const deep = { ...slot, depth: slot.maxDepth ?? slot.depth }
+  return layOutNodeCollections(wrapFirstRow(collections, deep, sizes), deep, position, sizes)
+}
+
+function wrapFirstRow(
+  collections: readonly CollectionModel[],
+  slot: CellSlot,
+  sizes: StageSizes,
+): readonly CollectionModel[] {
+  const [first, ...rest] = collections
+  if (first?.as !== 'row') return collections
+  const lines: ItemGroup[][] = []
+  let remaining = 0
+  for (const group of first.groups) {
+    const width = getItemWidth(group, sizes)
+    if (width > remaining) {
+      lines.push([])
+      remaining = slot.width
+    }
+    lines.at(-1)?.push(group)
+    remaining -= width + sizes.gap
+  }
+  const rows = lines.map((groups) => ({ ...first, isTable: false, groups }))
+  return stackCollections(rows, slot, sizes).entries.length < rows.length ? collections : [...rows, ...rest]
+}
+
+/** Draws the collections below a node, such as its log or its stored values. */
+export class NodeCollections {
+  private readonly group: SvgNode<'g'>
+  private readonly renderers: CollectionRenderer[] = []
+  private readonly animator: Animator
+  private collections: readonly CollectionLayout[] | undefined
+  private sizes: StageSizes | undefined
+  private selectedOp: string | undefined
+
+  constructor(parent: SvgNode, animator: Animator) {
+    this.group = parent.add('g', 'piles')
+    this.animator = animator
+  }
+
+  /** Draws the collections. `deliveredOps` are the operations that a message just delivered; `false` skips animations. */
+  draw(collections: readonly CollectionLayout[], sizes: StageSizes, deliveredOps: readonly string[] | false): void {
+    if (collections === this.collections) return
+    const before = deliveredOps && sizes === this.sizes ? this.getItemPositions() : undefined
+    this.collections = collections
+    this.sizes = sizes
+    this.animator.stop()
+    while (this.renderers.length < collections.length) this.renderers.push(new CollectionRenderer(this.group))
+    for (const [i, renderer] of this.renderers.entries()) {
+      const layout = collections[i]
+      if (layout) renderer.draw(layout, sizes)
+      else renderer.hide()
+    }
+    this.highlightOp(this.selectedOp)
+    if (deliveredOps && before) this.slide(before, new Set(deliveredOps), sizes)
+  }
+
+  highlightOp(op: string | undefined): void {
+    this.selectedOp = op
+    for (const { boxes } of this.renderers) for (const box of boxes) box.highlightOp(op)
+  }
+
+  private getItemPositions(): readonly ItemPosition[] {
+    return this.renderers.flatMap(({ key, boxes }) =>
+      boxes.flatMap(({ items, at }) => (items ? [{ collectionKey: key, ops: new Set(items.ops), at }] : [])),
+    )
+  }
+
+  /**
+   * Animates items moving from their previous collection on this node. A newly delivered item slides in along its row;
+   * on a path from the node's centre it would mostly be hidden while writes keep arriving.
+   */
+  private slide(before: readonly ItemPosition[], deliveredOps: ReadonlySet<string>, { cell }: StageSizes): void {
+    const moves = this.renderers.flatMap(({ key, boxes }) =>
+      boxes.flatMap((box) => {
+        const { ops = [] } = box.items ?? {}
+        const known = before.filter((item) => ops.some((op) => item.ops.has(op)))
+        const isNew = known.length === 0 && ops.length > 0 && ops.every((op) => deliveredOps.has(op))
+        const isFromElsewhere = known.every(({ collectionKey }) => collectionKey !== key)
+        const from = isNew ? { ...box.at, x: box.at.x + cell } : isFromElsewhere ? known[0]?.at : undefined
+        return from ? [{ box, from, to: box.at }] : []
+      }),
+    )
+    if (moves.length === 0) return
+    this.animator.run(SLIDE_MS, (elapsedMs) => {
+      const progress = easedProgress(elapsedMs, 0, SLIDE_MS)
+      for (const { box, from, to } of moves)
+        box.moveTo({ x: from.x + (to.x - from.x) * progress, y: from.y + (to.y - from.y) * progress })
+    })
+  }
+}
+
+interface ItemPosition {
+  readonly collectionKey: string | undefined
+  readonly ops: ReadonlySet<string>
+  readonly at: Point
+}

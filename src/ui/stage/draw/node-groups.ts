@@ -1,0 +1,48 @@
+import type { NodeGroupModel } from '../../../view-model/scene/node-groups.ts'
+import { SvgNode, roundToTenth } from './svg-node.ts'
+
+/** Draws node groups such as chains and shards: a broad line through the nodes, or a line with a dot per replica. */
+export class NodeGroupLayer {
+  private readonly layer: SvgNode
+  private readonly renderers: NodeGroupRenderer[] = []
+
+  constructor(layer: SvgNode) {
+    this.layer = layer
+  }
+
+  draw(groups: readonly NodeGroupModel[], unit: number): void {
+    while (this.renderers.length < groups.length) this.renderers.push(new NodeGroupRenderer(this.layer))
+    for (const [i, renderer] of this.renderers.entries()) renderer.draw(groups[i], unit)
+  }
+}
+
+class NodeGroupRenderer {
+  private readonly group: SvgNode<'g'>
+  private readonly line: SvgNode<'path'>
+  private readonly dots: SvgNode<'circle'>[] = []
+
+  constructor(layer: SvgNode) {
+    this.group = layer.add('g', 'tie').set('role', 'img')
+    this.line = this.group.add('path', 'line')
+  }
+
+  draw(model: NodeGroupModel | undefined, unit: number): void {
+    this.group.show(model !== undefined)
+    if (!model) return
+    const { as, d, description, dots, isMissing } = model
+    this.group.setAll({ 'data-as': as, 'data-missing': String(isMissing), 'aria-label': description })
+    this.line.set('d', d)
+    while (this.dots.length < dots.length) this.dots.push(this.group.add('circle', 'copy'))
+    for (const [i, circle] of this.dots.entries()) {
+      const dot = dots[i]
+      circle.show(dot !== undefined)
+      if (dot)
+        circle.setAll({
+          cx: roundToTenth(dot.x),
+          cy: roundToTenth(dot.y),
+          r: roundToTenth(6 * unit),
+          'data-up': String(dot.isUp),
+        })
+    }
+  }
+}

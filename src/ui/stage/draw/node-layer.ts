@@ -1,0 +1,396 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { joinWithCommas } from '../../../view-model/scene/display-names.ts'
+import { placeNodeCaption, type NodeCaption, type CaptionLine } from '../../../view-model/scene/layout/node-captions.ts'
+import { getStageBounds, RIM_WIDTH } from '../../../view-model/scene/layout/node-extents.ts'
+import { translateOccupancy, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import type { RingSlot } from '../../../view-model/scene/layout/ring-placement.ts'
+import { getTextSlotRect, type NodeSlots } from '../../../view-model/scene/layout/node-slots.ts'
+import { hasNameInside, type StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { LINE_HEIGHT } from '../../../view-model/scene/layout/label-slots.ts'
+import { isSameNodeModel, type NodeModel } from '../../../view-model/scene/node-model.ts'
+import type { SceneNode } from '../../../view-model/scene/scene.ts'
+import { setElementTarget } from '../input/hit-test.ts'
+import {
+  ClientShape,
+  nameFitsInDisc,
+  termFitsInDisc,
+  getDiscLabelSize,
+  ServerShape,
+  type NodeShape,
+} from './node-shapes.ts'
+import { SvgNode, roundToTenth } from './svg-node.ts'
+import { ClockFace } from './clock-face.ts'
+import { layOutRingDetails, getOutsideLabel } from './ring-details.ts'
+import { CountdownRenderer } from './countdown-renderer.ts'
+import { truncateToWidth, textWidth } from './text-measure.ts'
+import type { Animator } from './animator.ts'
+import type { FrameDiff } from './frame-diff.ts'
+import { getCollectionOccupancy, type CollectionLayout } from './collection-renderer.ts'
+import { layOutWrappedCollections, layOutNodeCollections, NodeCollections } from './node-collections.ts'
+import { ArrivalPulse } from './arrival-pulse.ts'
+import { getAriaLabel } from './aria-labels.ts'
+import { strings } from './strings.ts'
+
+const NO_CHANGES = { isLive: false, deliveries: new Map<NodeId, readonly string[]>() }
+
+export class NodeLayer {
+  private readonly layer: SvgNode
+  private readonly labelLayer: SvgNode
+  private readonly renderers = new Map<NodeId, NodeRenderer>()
+  private selectedOp: string | undefined
+  private differing: ReadonlySet<NodeId> = new Set()
+  private sceneNodes: readonly SceneNode[] = []
+  private layout: StageLayout | undefined
+  private hovered: readonly NodeId[] = []
+  private details: ReadonlyMap<NodeId, NodeSlots> = new Map()
+  /** The nodes that show a countdown. The array keeps its identity while its content is unchanged. */
+  private countdownNodes: readonly NodeId[] = []
+  private readonly createAnimator: () => Animator
+
+  /** `labelLayer` holds the text and collections beside the nodes, above the packets. */
+  constructor(layer: SvgNode, labelLayer: SvgNode, createAnimator: () => Animator) {
+    this.layer = layer
+    this.labelLayer = labelLayer
+    this.createAnimator = createAnimator
+  }
+
+  /** Draws the nodes, with labels that avoid `reserved` and each other. Returns all occupied areas. */
+  draw(
+    nodes: readonly SceneNode[],
+    layout: StageLayout,
+    diff?: FrameDiff,
+    reserved: readonly Occupancy[] = [],
+  ): readonly Occupancy[] {
+    const isSame =
+      layout === this.layout &&
+      nodes.length === this.sceneNodes.length &&
+      nodes.every(({ model }, i) => isSameNodeModel(model, this.sceneNodes[i]?.model))
+    this.sceneNodes = nodes
+    this.layout = layout
+    if (!isSame) this.updateDetails()
+    const countdownNodes = nodes.flatMap(({ model, countdown }) => (countdown ? model.id : []))
+    if (countdownNodes.join() !== this.countdownNodes.join()) this.countdownNodes = countdownNodes
+    const occupied = [...reserved]
+    for (const node of nodes) {
+      const { id } = node.model
+      let renderer = this.renderers.get(id)
+      if (!renderer) {
+        renderer = new NodeRenderer(this.layer, this.labelLayer, node.model, this.createAnimator)
+        this.renderers.set(id, renderer)
+        renderer.collections.highlightOp(this.selectedOp)
+        renderer.setDiffering(this.differing.has(id))
+      }
+      occupied.push(...renderer.draw(node, layout, this.countdownNodes, this.details.get(id), diff))
+    }
+    for (const node of nodes) {
+      const labelRect = this.renderers
+        .get(node.model.id)
+        ?.drawLabels(node, layout, occupied, this.details.has(node.model.id))
+      if (labelRect) occupied.push(labelRect)
+    }
+    if (nodes.length === this.renderers.size) return occupied
+    for (const [id, renderer] of this.renderers) {
+      if (nodes.some((node) => node.model.id === id)) continue
+      renderer.remove()
+      this.renderers.delete(id)
+    }
+    return occupied
+  }
+
+  /** Sets the nodes whose on-demand details are shown in a ring layout, highest priority first. */
+  setHovered(ids: readonly NodeId[]): void {
+    if (ids.join() === this.hovered.join()) return
+    this.hovered = ids
+    if (!this.layout?.ringSlots) return
+    this.updateDetails()
+    this.draw(this.sceneNodes, this.layout)
+  }
+
+  private updateDetails(): void {
+    const { sceneNodes, hovered, layout } = this
+    const models = sceneNodes.map((node) => node.model)
+    if (layout) this.details = layOutRingDetails(models, hovered, layout)
+  }
+
+  highlightOp(op: string | undefined): void {
+    this.selectedOp = op
+    for (const { collections } of this.renderers.values()) collections.highlightOp(op)
+  }
+
+  setDiffering(ids: ReadonlySet<NodeId>): void {
+    this.differing = ids
+    for (const [id, renderer] of this.renderers) renderer.setDiffering(ids.has(id))
+  }
+
+  elements(): readonly SVGElement[] {
+    return [...this.renderers.values()].map((renderer) => renderer.element)
+  }
+
+  getElement(id: NodeId): SVGElement | undefined {
+    return this.renderers.get(id)?.element
+  }
+
+  getName(id: NodeId): string | undefined {
+    return this.renderers.get(id)?.name
+  }
+}
+
+class NodeRenderer {
+  private readonly group: SvgNode<'g'>
+  /** In a ring layout, the hit area covers the node's arc of the ring, however small its disc is. */
+  private readonly hit: SvgNode<'rect'>
+  private readonly shape: NodeShape
+  private readonly labels: NodeLabels
+  /** The node's stored data. Kept outside the button element, whose centre must stay on the node for clicks. */
+  private readonly store: SvgNode<'g'>
+  private readonly timerRing: TimerRing
+  private readonly countdown: CountdownRenderer
+  private readonly pulse: ArrivalPulse
+  private readonly clockFace: ClockFace
+  private readonly diffBadge: DiffBadge
+  private differs = false
+  readonly collections: NodeCollections
+  private model: NodeModel | undefined
+  private layout: StageLayout | undefined
+  private slots: NodeSlots | undefined
+  private collectionLayouts: readonly CollectionLayout[] = []
+  /** The areas covered by the node and its collections, relative to its centre. */
+  private occupancy: readonly Occupancy[] = []
+
+  constructor(layer: SvgNode, labelLayer: SvgNode, model: NodeModel, createAnimator: () => Animator) {
+    this.group = layer.add('g', 'thing node').setAll({ role: 'button', tabindex: -1 })
+    this.hit = this.group.addLazy('rect', 'hit')
+    this.timerRing = new TimerRing(this.group, model.client)
+    this.pulse = new ArrivalPulse(this.group, createAnimator())
+    this.shape = model.client ? new ClientShape(this.group) : new ServerShape(this.group, createAnimator)
+    this.clockFace = new ClockFace(this.group, createAnimator())
+    this.diffBadge = new DiffBadge(this.group)
+    this.store = labelLayer.add('g', 'store')
+    this.collections = new NodeCollections(this.store, createAnimator())
+    this.labels = new NodeLabels(labelLayer)
+    this.countdown = new CountdownRenderer(this.store)
+    setElementTarget(this.group.node, { kind: 'node', id: model.id })
+  }
+
+  get element(): SVGElement {
+    return this.group.node
+  }
+
+  get name(): string | undefined {
+    return this.model?.name
+  }
+
+  remove(): void {
+    this.group.node.remove()
+    this.store.node.remove()
+    this.labels.remove()
+  }
+
+  setDiffering(differs: boolean): void {
+    this.differs = differs
+    const { model, layout } = this
+    if (model && layout) this.diffBadge.draw(differs, model.client, layout.sizes)
+    this.group.set('aria-description', differs ? strings.differs() : '')
+  }
+
+  /** Draws the node and returns the covered areas. `detail` is the space for on-demand details in a ring layout. */
+  draw(
+    { model, x, y, timerFractionLeft, countdown, isDimmed, isStoreDimmed }: SceneNode,
+    layout: StageLayout,
+    countdownNodes: readonly NodeId[],
+    detail: NodeSlots | undefined,
+    { isLive, deliveries }: Pick<FrameDiff, 'isLive' | 'deliveries'> = NO_CHANGES,
+  ): readonly Occupancy[] {
+    const { sizes } = layout
+    const position = layout.positions.get(model.id)
+    const slots = detail ?? layout.slots.get(model.id)
+    if (!position || !slots) return []
+    this.group.moveTo(x, y)
+    this.store.moveTo(x, y)
+    this.group.set('data-back', String(isDimmed))
+    for (const part of [this.store, this.labels.group]) part.set('data-back', String(isStoreDimmed))
+    const rim = model.client ? sizes.client : sizes.radius
+    this.timerRing.draw(
+      sizes.crowded && !detail ? undefined : timerFractionLeft,
+      rim + 7 * sizes.unit,
+      model.up === 'paused',
+    )
+    const countdownAreas = this.countdown.draw(countdown, model.id, rim, layout, countdownNodes)
+    const offset = model.clock && model.clock.wall - model.clock.at
+    this.clockFace.draw(sizes.crowded ? undefined : offset, rim * 0.74, sizes.unit, isLive)
+    const deliveredOps = isLive ? deliveries.get(model.id) : undefined
+    if (deliveredOps) this.pulse.play(rim, !model.client, sizes)
+    if (!isSameNodeModel(model, this.model) || layout !== this.layout || slots !== this.slots) {
+      if (model.store !== this.model?.store || slots !== this.slots)
+        this.collectionLayouts = (model.wraps ? layOutWrappedCollections : layOutNodeCollections)(
+          model.store,
+          slots.cells,
+          position,
+          sizes,
+        )
+      const { collectionLayouts } = this
+      this.model = model
+      this.layout = layout
+      this.slots = slots
+      this.group.setAll({
+        'aria-label': getAriaLabel(this.group, model.client ? 'client' : 'server', model.title),
+        'data-kind': model.kind,
+        'data-up': model.up,
+        'data-stale': String(model.stale),
+        'data-amiss': String(model.isBadgeError),
+        'data-client': String(model.client),
+      })
+      const ringSlot = layout.ringSlots?.get(model.id)
+      this.hit.show(ringSlot !== undefined)
+      if (ringSlot) this.hit.setAll(getRingHitRect(ringSlot, sizes))
+      const { left, right } = getStageBounds(layout.box)
+      this.occupancy = [
+        ...this.shape.draw(model, sizes, isLive, { left: left - position.x, right: right - position.x }),
+        ...collectionLayouts
+          .flatMap((collection) => getCollectionOccupancy(collection, sizes))
+          .map((area) => ({ ...area, nodeId: model.id })),
+      ]
+      this.diffBadge.draw(this.differs, model.client, sizes)
+      this.pulse.runAfter(() => this.collections.draw(collectionLayouts, sizes, isLive && (deliveredOps ?? [])), isLive)
+    }
+    // Ring layouts use fixed label slots, so they need no occupancy.
+    return sizes.crowded ? [] : [...this.occupancy, ...countdownAreas].map((area) => translateOccupancy(area, { x, y }))
+  }
+
+  /**
+   * Draws the text that does not fit on the disc, outside the `occupied` areas, and returns its area. `isDetailed`
+   * means that the node shows its details in a ring layout.
+   */
+  drawLabels(
+    { model, clock, x, y }: SceneNode,
+    layout: StageLayout,
+    occupied: readonly Occupancy[],
+    isDetailed: boolean,
+  ): Occupancy | undefined {
+    const { sizes } = layout
+    const [position, slot] = [layout.positions.get(model.id), this.slots?.text]
+    if (!position || !slot) return undefined
+    const lines = getLabelLines(model, clock, sizes, sizes.crowded && !isDetailed)
+    if (sizes.crowded) {
+      const fitting = lines
+        .slice(0, slot.lines)
+        .map(({ kind, text }) => ({ kind, text: truncateToWidth(text, sizes.small, slot.width) }))
+      const movedSlot = { ...slot, x: slot.x + x - position.x, y: slot.y + y - position.y }
+      this.labels.draw(model, { lines: fitting, slot: movedSlot }, sizes, isDetailed)
+      return undefined
+    }
+    const rim = (model.client ? sizes.client : sizes.radius) + RIM_WIDTH * sizes.unit
+    const above = Math.max(rim, ...this.occupancy.map(({ top }) => -top))
+    const below = Math.max(rim, ...this.occupancy.map(({ bottom }) => bottom)) + 1
+    const placed = placeNodeCaption(lines, { x, y, beside: rim, above, below }, occupied, layout, textWidth)
+    this.labels.draw(model, placed, sizes, false)
+    return placed && getTextSlotRect(placed.slot, sizes)
+  }
+}
+
+const MIN_HIT_SIZE = 44
+
+function getRingHitRect({ inward, arcLength }: RingSlot, { radius }: StageSizes) {
+  const height = Math.max(radius * 2, MIN_HIT_SIZE)
+  const width = Math.min(arcLength, Math.max(height, radius * 2.4))
+  const angle = (Math.atan2(inward.x, -inward.y) * 180) / Math.PI
+  return { x: -width / 2, y: -height / 2, width, height, transform: `rotate(${roundToTenth(angle)})` }
+}
+
+/** Text lines beside a node: labels that do not fit on its disc, its fault or storage warning, and its clock. */
+class NodeLabels {
+  readonly group: SvgNode<'g'>
+  private readonly lines: SvgNode<'text'>[] = []
+
+  constructor(layer: SvgNode) {
+    this.group = layer.add('g', 'node-words')
+  }
+
+  remove(): void {
+    this.group.node.remove()
+  }
+
+  draw(model: NodeModel, placed: NodeCaption | undefined, { small }: StageSizes, isDetailed: boolean): void {
+    const lines = placed?.lines ?? []
+    if (placed) this.group.moveTo(placed.slot.x, placed.slot.y).set('text-anchor', placed.slot.anchor)
+    this.group.set('data-kind', model.kind).set('data-detailed', String(isDetailed))
+    this.group.set('data-risk', String(model.faultLabel === '' && model.storageWarning !== ''))
+    while (this.lines.length < lines.length) this.lines.push(this.group.add('text', ''))
+    for (const [i, text] of this.lines.entries()) {
+      const line = lines[i]
+      text.show(line !== undefined)
+      if (line) text.setAll({ class: line.kind, y: roundToTenth(small * (0.35 + LINE_HEIGHT * i)) }).setText(line.text)
+    }
+  }
+}
+
+const MAX_LINE_WIDTH_EM = 30
+
+function getLabelLines(model: NodeModel, clock: string, sizes: StageSizes, isTiny: boolean): readonly CaptionLine[] {
+  const { small } = sizes
+  const texts = isTiny
+    ? { aside: getOutsideName(model, sizes) }
+    : { aside: getSideLabel(model, sizes), trouble: model.faultLabel || model.storageWarning, clock }
+  return Object.entries(texts).flatMap(([kind, text]) =>
+    text === '' ? [] : { kind, text: truncateToWidth(text, small, MAX_LINE_WIDTH_EM * small) },
+  )
+}
+
+function getSideLabel(model: NodeModel, sizes: StageSizes): string {
+  if (sizes.crowded) return getOutsideLabel(model, sizes)
+  const isInside = !model.client && getDiscLabelSize(model.label, sizes) > 0
+  // A down or paused status is as important as the name.
+  if (!model.client && !nameFitsInDisc(model.name, sizes))
+    return isInside || model.up === 'up' ? model.name : joinWithCommas([model.name, model.label])
+  if (isInside) return termFitsInDisc(model, sizes) ? '' : model.term
+  return [model.label, model.term].filter((word) => word !== '').join(', ')
+}
+
+const getOutsideName = ({ client, name }: NodeModel, sizes: StageSizes): string =>
+  client || !hasNameInside(sizes) ? name : ''
+
+const DIFF_BADGE_RADIUS = 10
+
+/** A ≠ badge at the upper left of a node whose state differs in the compared run. */
+class DiffBadge {
+  private readonly group: SvgNode<'g'>
+
+  constructor(node: SvgNode<'g'>) {
+    this.group = node.addLazy('g', 'differs')
+    this.group.add('circle', 'seal').set('r', DIFF_BADGE_RADIUS)
+    this.group
+      .add('text', 'unequal')
+      .set('y', DIFF_BADGE_RADIUS / 2)
+      .setText('≠')
+  }
+
+  draw(differs: boolean, client: boolean, { client: half, radius }: StageSizes): void {
+    const offset = client ? half : radius * 0.78
+    this.group.moveTo(-offset, -offset).show(differs)
+  }
+}
+
+/** The timer ring is shown only when at most this fraction of the timeout is left. */
+const TIMER_VISIBLE_FRACTION = 1 / 3
+
+/** A thin arc around a node that shows the time left on its next timer, clockwise from the top. */
+class TimerRing {
+  private readonly arc: SvgNode
+
+  constructor(parent: SvgNode, client: boolean) {
+    this.arc = parent.addLazy(client ? 'rect' : 'circle', 'timer').set('pathLength', 100)
+    if (!client) this.arc.set('transform', 'rotate(-90)')
+  }
+
+  draw(remaining: number | undefined, radius: number, paused: boolean): void {
+    const isShown = remaining !== undefined && remaining > 0.004 && remaining <= TIMER_VISIBLE_FRACTION
+    this.arc.show(isShown)
+    if (!isShown) return
+    // Round to about half a pixel, to avoid invisible DOM updates.
+    this.arc.set('stroke-dasharray', `${Math.round(remaining * 500) / 5} 100`)
+    this.arc.set('data-paused', String(paused))
+    if (this.arc.node instanceof SVGCircleElement) this.arc.set('r', radius)
+    else this.arc.setAll({ x: -radius, y: -radius, width: radius * 2, height: radius * 2, rx: radius * 0.42 })
+  }
+}

@@ -1,0 +1,212 @@
+import { CROWN_HEIGHT } from '../../../view-model/scene/layout/node-extents.ts'
+import { clamp, rectAround, type Rect } from '../../../view-model/scene/layout/geometry.ts'
+import { discOccupancy, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
+import { getClientNameFontSize, hasNameInside, type StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { NodeModel } from '../../../view-model/scene/node-model.ts'
+import { SvgNode, roundToTenth } from './svg-node.ts'
+import { CrashEffect } from './crash-effect.ts'
+import { ElectionEffect, getCandidateVotes } from './election-effect.ts'
+import { pauseGlyph, personGlyph } from './glyphs.ts'
+import { truncateToWidth, textWidth } from './text-measure.ts'
+import type { Animator } from './animator.ts'
+
+export interface NodeShape {
+  /** Draws the node and returns the areas covered. `isLive` is false after a seek; `bounds` are the stage's edges. */
+  draw(model: NodeModel, sizes: StageSizes, isLive: boolean, bounds: Span): readonly Occupancy[]
+}
+
+type Span = Pick<Rect, 'left' | 'right'>
+
+const ORIGIN = { x: 0, y: 0 }
+
+export class ClientShape implements NodeShape {
+  private readonly focus: SvgNode<'rect'>
+  private readonly outer: SvgNode<'rect'>
+  private readonly person: SvgNode<'path'>
+  private readonly name: SvgNode<'text'>
+  private readonly cross: SvgNode<'path'>
+  private readonly pauseIcon: SvgNode<'path'>
+  private readonly badge: Badge
+
+  constructor(group: SvgNode) {
+    this.focus = group.add('rect', 'focus')
+    this.outer = group.add('rect', 'outer')
+    this.person = group.add('path', 'person').set('d', personGlyph)
+    this.name = group.add('text', 'name')
+    this.cross = group.addLazy('path', 'cross')
+    this.pauseIcon = group.addLazy('path', 'bars').set('d', pauseGlyph)
+    this.badge = new Badge(group)
+  }
+
+  draw({ id, name, badge, up }: NodeModel, sizes: StageSizes, _isLive: boolean, bounds: Span): readonly Occupancy[] {
+    const { client, unit } = sizes
+    const square = (half: number) => ({ x: -half, y: -half, width: half * 2, height: half * 2, rx: 10 * unit })
+    this.outer.setAll(square(client))
+    this.focus.setAll(square(client + 12 * unit))
+    this.person.set('transform', `scale(${client / 31})`)
+    const px = getClientNameFontSize(sizes)
+    this.name.show(!sizes.crowded).setAll({ y: client + 7 * unit + px, 'font-size': px })
+    // The minimum width keeps a first name from being truncated, even on a small client.
+    const displayName = truncateToWidth(name, px, Math.max(2 * (client + 14 * unit), 3.2 * px))
+    this.name.setText(displayName)
+    this.cross.show(up === 'down').set('d', crossPath(client * 0.72))
+    this.pauseIcon.show(up === 'paused')
+    this.pauseIcon.set('transform', `translate(${-client},${-client}) scale(${unit * 1.3})`)
+    // A long badge above the corner would overlap another client's name, so it goes beside the square.
+    const half = badgeWidth(badge, sizes) / 2
+    const isShort = half <= client * 0.7
+    const direction = client * 0.7 + 2 * half < bounds.right ? 1 : -1
+    const [x, y] = isShort ? [client, -client] : [direction * (client * 0.7 + half), -client * 0.6]
+    return [
+      { ...rectAround(ORIGIN, client + 1, client + 1), kind: 'client', nodeId: id },
+      rectAround({ x: 0, y: client + 7 * unit + px * 0.65 }, textWidth(displayName, px) / 2 + 2, px * 0.6),
+      ...this.badge.draw(badge, x, y, sizes, bounds),
+    ]
+  }
+}
+
+/** Returns the path of an X whose arms run from `arm` to `inner`, leaving the centre free for text. */
+const crossPath = (arm: number, inner = 0): string =>
+  [-1, 1].flatMap((x) => [-1, 1].map((y) => `M${x * arm},${y * arm} L${x * inner},${y * inner}`)).join(' ')
+
+export class ServerShape implements NodeShape {
+  private readonly focus: SvgNode<'circle'>
+  private readonly outer: SvgNode<'circle'>
+  private readonly cross: SvgNode<'path'>
+  private readonly crashEffect: CrashEffect
+  private readonly electionEffect: ElectionEffect
+  private readonly name: SvgNode<'text'>
+  private readonly label: SvgNode<'text'>
+  private readonly term: SvgNode<'text'>
+  private readonly pauseIcon: SvgNode<'path'>
+  private readonly badge: Badge
+  /** The role at the previous draw, or `undefined` if the server was down. */
+  private kind: NodeModel['kind'] | undefined
+
+  constructor(group: SvgNode, createAnimator: () => Animator) {
+    this.focus = group.add('circle', 'focus')
+    this.outer = group.add('circle', 'outer')
+    this.cross = group.add('path', 'cross')
+    this.crashEffect = new CrashEffect(group, createAnimator())
+    this.name = group.add('text', 'name')
+    this.label = group.add('text', 'label')
+    this.term = group.addLazy('text', 'label')
+    this.electionEffect = new ElectionEffect(group, createAnimator())
+    this.pauseIcon = group.addLazy('path', 'bars').set('d', pauseGlyph)
+    this.badge = new Badge(group)
+  }
+
+  draw(model: NodeModel, sizes: StageSizes, isLive: boolean, bounds: Span): readonly Occupancy[] {
+    const { radius, unit } = sizes
+    const isDown = model.up === 'down'
+    this.outer.set('r', radius)
+    this.focus.set('r', radius + 11 * unit)
+    this.electionEffect.draw(model, sizes, isLive)
+    this.cross.show(isDown).set('d', crossPath(radius * 0.66, radius * 0.47))
+    if (!isDown || !isLive) this.crashEffect.stop()
+    else if (this.kind) this.crashEffect.play(this.kind, sizes)
+    this.kind = isDown ? undefined : model.kind
+    const corner = radius * 0.74
+    this.pauseIcon.show(model.up === 'paused')
+    this.pauseIcon.set('transform', `translate(${-corner},${-corner}) scale(${unit * 1.3})`)
+    const badge = getCandidateVotes(model, sizes) ? '' : model.badge
+    // A long badge in the corner would overlap the name, so it goes on top, beside the crown.
+    const isShort = badgeWidth(badge, sizes) < radius * 0.8
+    const beyondName = Math.max(corner, nameHalfWidth(model, sizes) + badgeWidth(badge, sizes) / 2 + 1)
+    const beside = model.kind === 'leader' ? 24 * unit + badgeWidth(badge, sizes) / 2 : 0
+    const [x, y] = isShort
+      ? [beyondName, -corner]
+      : [beside, beside > 0 ? -radius - 12 * unit : badgeYAboveName(model, sizes)]
+    this.drawText(model, sizes)
+    const isCrowned = model.kind === 'leader' || getCandidateVotes(model, sizes)
+    return [
+      { ...discOccupancy(ORIGIN, radius + 1), nodeId: model.id },
+      ...(isCrowned
+        ? [{ left: -22 * unit, right: 22 * unit, top: -radius - CROWN_HEIGHT * unit, bottom: -radius }]
+        : []),
+      ...this.badge.draw(badge, x, y, sizes, bounds),
+    ]
+  }
+
+  private drawText(model: NodeModel, sizes: StageSizes): void {
+    const { name, label, term } = model
+    const { radius } = sizes
+    const labelPx = getDiscLabelSize(label, sizes)
+    const px = nameSize(name, sizes)
+    const lines = labelPx > 0 && label !== '' ? (termFitsInDisc(model, sizes) ? 2 : 1) : 0
+    const shiftUp = lines * labelPx * 0.55
+    const isNamed = hasNameInside(sizes) && nameFitsInDisc(name, sizes)
+    this.name.show(isNamed).setAll({ y: roundToTenth(px * 0.35 - shiftUp), 'font-size': px })
+    this.name.setText(truncateToWidth(name, px, radius * 1.8))
+    const y = isNamed ? px * 0.35 - shiftUp + labelPx * 1.25 : labelPx * (0.35 - 0.575 * (lines - 1))
+    this.label.show(labelPx > 0).setAll({ y: roundToTenth(y), 'font-size': labelPx || 1 })
+    this.label.setText(label)
+    this.term.show(lines > 1).setAll({ y: roundToTenth(y + labelPx * 1.15), 'font-size': labelPx || 1 })
+    this.term.setText(term)
+  }
+}
+
+export const nameFitsInDisc = (name: string, { radius, small, crowded }: StageSizes): boolean =>
+  crowded || textWidth(name, small) <= radius * 1.8
+
+function nameSize(name: string, { name: size, radius, small }: StageSizes): number {
+  return Math.max(Math.min(size, (size * radius * 1.7) / textWidth(name, size)), small)
+}
+
+/** Returns half the width of the name if a corner badge reaches down to it, otherwise 0. */
+function nameHalfWidth({ name }: NodeModel, sizes: StageSizes): number {
+  const px = nameSize(name, sizes)
+  const overlaps = sizes.radius * 0.74 - badgeHeight(sizes) / 2 < px * 0.35 + sizes.label * 0.55
+  return overlaps && !sizes.crowded ? Math.min(textWidth(name, px) / 2, sizes.radius * 0.9) : 0
+}
+
+/** Returns the font size at which the label fits on the disc, or 0 if the label must go beside the disc. */
+export function getDiscLabelSize(label: string, { label: size, radius }: StageSizes): number {
+  // The label is below the centre, where the disc is narrower than its diameter.
+  const chord = 2 * Math.sqrt(Math.max(radius ** 2 - (radius * 0.06 + size) ** 2, 0))
+  const available = Math.min(radius * 1.74, chord * 0.92)
+  const fittingSize = (size * available) / Math.max(textWidth(label, size), 1)
+  return fittingSize >= size * 0.92 ? Math.min(size, fittingSize) : 0
+}
+
+export function termFitsInDisc({ name, label, term }: NodeModel, sizes: StageSizes): boolean {
+  const size = getDiscLabelSize(label, sizes)
+  if (term === '' || size === 0) return false
+  const baseline = nameSize(name, sizes) * 0.35 + size * 1.3
+  const chord = 2 * Math.sqrt(Math.max(sizes.radius ** 2 - baseline ** 2, 0))
+  return textWidth(term, size) <= chord
+}
+
+const badgeHeight = ({ label }: StageSizes): number => label * 1.55
+
+/** Returns the y of a badge's centre: on the top of the rim, or higher if it would overlap the name. */
+function badgeYAboveName({ name }: NodeModel, sizes: StageSizes): number {
+  const nameTop = -nameSize(name, sizes) * 0.5
+  return Math.min(-sizes.radius, nameTop - badgeHeight(sizes) / 2 - 2)
+}
+
+const badgeWidth = (text: string, { label, unit }: StageSizes): number => textWidth(text, label) + 14 * unit
+
+/** A pill-shaped label on a node, such as a candidate's votes (`2/3`). */
+class Badge {
+  private readonly box: SvgNode<'rect'>
+  private readonly text: SvgNode<'text'>
+
+  constructor(parent: SvgNode) {
+    this.box = parent.addLazy('rect', 'badge-box')
+    this.text = parent.addLazy('text', 'badge')
+  }
+
+  draw(text: string, preferredX: number, y: number, sizes: StageSizes, bounds: Span): readonly Occupancy[] {
+    const { label } = sizes
+    const height = badgeHeight(sizes)
+    this.box.show(text !== '')
+    this.text.show(text !== '')
+    if (text === '') return []
+    const width = badgeWidth(text, sizes)
+    const x = clamp(preferredX, bounds.left + width / 2, bounds.right - width / 2)
+    this.box.setAll({ x: x - width / 2, y: y - height / 2, width, height, rx: height / 2 })
+    this.text.setAll({ x, y: y + label * 0.35, 'font-size': label }).setText(text)
+    return [rectAround({ x, y }, width / 2, height / 2)]
+  }
+}

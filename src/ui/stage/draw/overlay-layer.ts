@@ -1,0 +1,128 @@
+import type { Visual } from '../../../core/engine/visuals.ts'
+import type { CueFocus } from '../../../core/engine/scenario.ts'
+import type { Rect } from '../../../view-model/scene/layout/geometry.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { LINE_HEIGHT } from '../../../view-model/scene/layout/label-slots.ts'
+import type { OverlayCollectionModel, OverlayText } from '../../../view-model/scene/overlay-layout.ts'
+import { layOutOverlay } from '../../../view-model/scene/overlay-layout.ts'
+import { SvgNode, roundToTenth } from './svg-node.ts'
+import { textWidth } from './text-measure.ts'
+import { layOutCollection, CollectionRenderer } from './collection-renderer.ts'
+import { wrapText } from './wrap-text.ts'
+
+/** Draws a protocol's overlay: collections that belong to no node, and one headline number. */
+export class OverlayLayer {
+  private readonly figure: SvgNode<'g'>
+  private readonly labels: WrappedText
+  private readonly layer: SvgNode
+  private readonly collections = new Map<string, OverlayCollection>()
+  private visuals: readonly Visual[] | undefined
+  private area: Rect | undefined
+  private focus: CueFocus | undefined
+
+  constructor(layer: SvgNode) {
+    this.layer = layer
+    this.figure = layer.add('g', 'figure').set('role', 'img')
+    this.labels = new WrappedText(this.figure)
+  }
+
+  draw(visuals: readonly Visual[], area: Rect | undefined, sizes: StageSizes, focus: CueFocus | undefined): void {
+    if (visuals === this.visuals && area === this.area && focus === this.focus) return
+    this.focus = focus
+    this.visuals = visuals
+    this.area = area
+    const model = area && layOutOverlay(visuals, area, sizes)
+    const dimmedAttr = (key: string) => String(focus !== undefined && !focus.marks?.includes(key))
+    this.figure.show(model !== undefined).set('aria-label', model?.description ?? '')
+    this.figure.set('data-back', dimmedAttr(visuals.find(({ is }) => is === 'figure')?.key ?? ''))
+    this.labels.draw(model?.texts ?? [])
+    for (const collection of model?.collections ?? []) {
+      let renderer = this.collections.get(collection.key)
+      if (!renderer) this.collections.set(collection.key, (renderer = new OverlayCollection(this.layer)))
+      renderer.draw(collection, sizes)
+      renderer.group.set('data-back', dimmedAttr(collection.key))
+    }
+    for (const [key, renderer] of this.collections)
+      if (!model?.collections.some((collection) => collection.key === key)) renderer.hide()
+  }
+}
+
+class OverlayCollection {
+  readonly group: SvgNode<'g'>
+  private readonly shapes: { group: SvgNode<'g'>; box: SvgNode<'path'>; text: SvgNode<'text'> }[] = []
+  private readonly rows: CollectionRenderer[] = []
+  private readonly labels: WrappedText
+
+  constructor(layer: SvgNode) {
+    this.group = layer.add('g', 'free-place').set('role', 'img')
+    this.labels = new WrappedText(this.group)
+  }
+
+  hide(): void {
+    this.group.show(false)
+  }
+
+  draw({ key, x, y, description, shapes, lines, texts }: OverlayCollectionModel, sizes: StageSizes): void {
+    const { small, cellHeight } = sizes
+    this.group.show(true).moveTo(x, y).set('aria-label', description)
+    while (this.shapes.length < shapes.length) {
+      const group = this.group.add('g', 'shape')
+      this.shapes.push({ group, box: group.add('path', 'box'), text: group.addLazy('text', 'shape-name') })
+    }
+    for (const [i, { group, box, text }] of this.shapes.entries()) {
+      const shape = shapes[i]
+      group.show(shape !== undefined)
+      text.show(shape?.at !== undefined)
+      if (!shape) continue
+      group.set('data-state', shape.state)
+      box.set('d', shape.d)
+      const [left, top] = shape.at ?? [0, 0]
+      text
+        .setAll({ x: roundToTenth(left), y: roundToTenth(top + small * 0.35), 'font-size': small })
+        .setText(shape.text)
+    }
+    while (this.rows.length < lines.length) this.rows.push(new CollectionRenderer(this.group))
+    for (const [i, row] of this.rows.entries()) {
+      const groups = lines[i]
+      const slot = {
+        x: 0,
+        y: i * (cellHeight + 6),
+        towards: 'below',
+        width: Infinity,
+        depth: cellHeight,
+      } as const
+      if (groups) row.draw(layOutCollection({ key, as: 'row', name: description, groups }, slot, 1, sizes), sizes)
+      else row.hide()
+    }
+    this.labels.draw(texts)
+  }
+}
+
+class WrappedText {
+  private readonly layer: SvgNode
+  private readonly lines: SvgNode<'text'>[] = []
+
+  constructor(layer: SvgNode) {
+    this.layer = layer
+  }
+
+  draw(labels: readonly OverlayText[]): void {
+    const lines = labels.flatMap((label) => {
+      const { text, width, size } = label
+      return wrapText(text, (line) => textWidth(line, size) < width, 3).map((line, i) => ({ label, line, i }))
+    })
+    while (this.lines.length < lines.length) this.lines.push(this.layer.add('text', 'picture-words'))
+    for (const [index, text] of this.lines.entries()) {
+      const found = lines[index]
+      text.show(found !== undefined)
+      if (!found) continue
+      const { as, x, y, size, anchor } = found.label
+      text.setAll({
+        x: roundToTenth(x),
+        y: roundToTenth(y + size * (0.35 + LINE_HEIGHT * found.i)),
+        'font-size': roundToTenth(size),
+      })
+      text.set('text-anchor', anchor).set('data-as', as).setText(found.line)
+    }
+  }
+}

@@ -1,0 +1,212 @@
+import type { Point } from '../../../view-model/scene/layout/geometry.ts'
+import type { StageSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { LinkPath } from '../../../view-model/scene/link-geometry.ts'
+import type { PacketModel } from '../../../view-model/scene/packet-model.ts'
+import type { LabeledPacket } from '../../../view-model/scene/packet-labels.ts'
+import { SvgNode, roundToTenth } from './svg-node.ts'
+import { pauseGlyph } from './glyphs.ts'
+import { easedProgress, type Animator } from './animator.ts'
+import { setElementTarget } from '../input/hit-test.ts'
+import { getAriaLabel } from './aria-labels.ts'
+
+/** Draws in-flight messages with a pool of reusable elements. */
+export class PacketLayer {
+  private readonly layer: SvgNode
+  private readonly inUse = new Map<string, PacketRenderer>()
+  private readonly spare: PacketRenderer[] = []
+  private readonly createAnimator: () => Animator
+  private frame = 0
+  fling: ({ readonly key: string } & Fling) | undefined
+  /** Called when the packet that has the keyboard focus disappears. */
+  onFocusLost: (model: PacketModel) => void = () => {}
+
+  constructor(layer: SvgNode, createAnimator: () => Animator) {
+    this.layer = layer
+    this.createAnimator = createAnimator
+  }
+
+  /** Draws the packets. `isFalling` returns whether a vanished packet was just dropped and should fall off its link. */
+  draw(
+    packets: readonly LabeledPacket[],
+    sizes: StageSizes,
+    numbered: boolean,
+    isFalling: (key: string) => boolean,
+  ): void {
+    this.frame++
+    for (const packet of packets) {
+      let renderer = this.inUse.get(packet.model.key)
+      if (!renderer) {
+        renderer = this.takeSpare(packet.model) ?? new PacketRenderer(this.layer, this.createAnimator())
+        this.inUse.set(packet.model.key, renderer)
+      }
+      renderer.frame = this.frame
+      renderer.draw(packet, sizes, numbered)
+    }
+    if (this.inUse.size > packets.length) this.releaseUnused(isFalling)
+  }
+
+  /** Takes a renderer from the pool, preferring one with the same style, which needs fewer DOM changes. */
+  private takeSpare({ routine, tone }: PacketModel): PacketRenderer | undefined {
+    const index = this.spare.findLastIndex(({ lastModel }) => lastModel?.routine === routine && lastModel.tone === tone)
+    return index < 0 ? this.spare.pop() : this.spare.splice(index, 1)[0]
+  }
+
+  private releaseUnused(isFalling: (key: string) => boolean): void {
+    for (const [key, renderer] of this.inUse) {
+      if (renderer.frame === this.frame) continue
+      this.inUse.delete(key)
+      if (renderer.element === document.activeElement && renderer.model) this.onFocusLost(renderer.model)
+      const recycle = () => {
+        renderer.reset()
+        this.spare.push(renderer)
+      }
+      if (isFalling(key)) renderer.fall(recycle, this.fling?.key === key ? this.fling : undefined)
+      else recycle()
+    }
+  }
+
+  get(key: string): PacketRenderer | undefined {
+    return this.inUse.get(key)
+  }
+
+  elements(): readonly SVGElement[] {
+    return [...this.inUse.values()]
+      .sort((a, b) => (a.model?.order ?? 0) - (b.model?.order ?? 0))
+      .map((renderer) => renderer.element)
+  }
+}
+
+/** Minimum size of a packet's touch target, in pixels. */
+const MIN_HIT_SIZE = 44
+/** A smaller touch target for crowded stages, where a large one would cover its neighbours. */
+const CROWDED_HIT_SIZE = 24
+const FALL_MS = 900
+interface Fling {
+  readonly from: Point
+  /** In pixels per millisecond. */
+  readonly velocity: Point
+}
+/** Initial upward velocity of a dropped packet that the user did not fling. */
+const DEFAULT_FLING: Fling = { from: { x: 0, y: 0 }, velocity: { x: -0.12, y: -0.42 } }
+const GRAVITY = 0.00135
+
+export class PacketRenderer {
+  frame = 0
+  model: PacketModel | undefined
+  lastModel: PacketModel | undefined
+  position = { x: 0, y: 0 }
+  private dragOffset: Point = { x: 0, y: 0 }
+  private readonly group: SvgNode<'g'>
+  private readonly tail: SvgNode<'line'>
+  private readonly hit: SvgNode<'rect'>
+  private readonly body: SvgNode<'rect'>
+  private readonly text: SvgNode<'text'>
+  private readonly pauseIcon: SvgNode<'path'>
+  private readonly number: SvgNode<'text'>
+  private sizes: StageSizes | undefined
+  size = { width: 0, height: 0 }
+  private readonly animator: Animator
+
+  constructor(layer: SvgNode, animator: Animator) {
+    this.animator = animator
+    this.group = layer.add('g', 'thing packet').setAll({ role: 'button', tabindex: -1 })
+    this.tail = this.group.add('line', 'tail')
+    this.hit = this.group.add('rect', 'hit')
+    this.body = this.group.add('rect', 'body')
+    this.text = this.group.add('text', 'pill')
+    this.pauseIcon = this.group.addLazy('path', 'hold').set('d', pauseGlyph)
+    this.number = this.group.addLazy('text', 'number')
+  }
+
+  get element(): SVGElement {
+    return this.group.node
+  }
+
+  reset(): void {
+    this.lastModel = this.model
+    this.model = undefined
+    this.group.show(false).setAll({ tabindex: -1, opacity: 1, 'aria-hidden': 'false' })
+  }
+
+  setDragOffset(offset: Point | undefined): void {
+    this.dragOffset = offset ?? { x: 0, y: 0 }
+    if (this.model) this.group.moveTo(this.position.x + this.dragOffset.x, this.position.y + this.dragOffset.y)
+  }
+
+  fall(onEnd: () => void, { from, velocity }: Fling = DEFAULT_FLING): void {
+    const [x, y] = [this.position.x + from.x, this.position.y + from.y]
+    // Hide it from screen readers, since it cannot be dropped again.
+    this.group.set('aria-hidden', 'true')
+    this.animator.run(
+      FALL_MS,
+      (elapsedMs) => {
+        const [right, down] = [velocity.x * elapsedMs, velocity.y * elapsedMs + GRAVITY * elapsedMs ** 2]
+        const degrees = 0.13 * elapsedMs * (Math.sign(velocity.x) || 1)
+        const transform = `translate(${roundToTenth(x + right)},${roundToTenth(y + down)}) rotate(${roundToTenth(degrees)})`
+        this.group.setAll({ transform, opacity: roundToTenth(1 - easedProgress(elapsedMs, FALL_MS / 2, FALL_MS)) })
+      },
+      onEnd,
+    )
+  }
+
+  draw(packet: LabeledPacket, sizes: StageSizes, numbered: boolean): void {
+    const { model, path, x, y, text, labelOffset, halfSize, isDimmed, isUnderLabel = false } = packet
+    this.position = { x, y }
+    this.group.moveTo(x + this.dragOffset.x, y + this.dragOffset.y).set('data-back', String(isDimmed))
+    if (model !== this.model || sizes !== this.sizes || halfSize.x * 2 !== this.size.width) this.restyle(packet, sizes)
+    this.group.set('data-under', String(isUnderLabel))
+    this.drawTail(path, x, y)
+    this.text.show(text !== '')
+    if (text !== '') {
+      const at = { x: roundToTenth(labelOffset?.x ?? 0), y: roundToTenth((labelOffset?.y ?? 0) + sizes.pill * 0.34) }
+      this.text.setAll({ ...at, 'font-size': sizes.pill }).setText(text)
+    }
+    this.number.show(numbered)
+    if (numbered) this.number.setText(String(model.order))
+  }
+
+  /** Draws the tail behind the packet along its link, no longer than the distance travelled. */
+  private drawTail({ start }: LinkPath, x: number, y: number): void {
+    const { model, sizes } = this
+    const [dx, dy] = [start.x - x, start.y - y]
+    const travelled = Math.hypot(dx, dy)
+    if (!model || !sizes || travelled < 1) return
+    const [ux, uy] = [dx / travelled, dy / travelled]
+    const { width, height } = this.size
+    const toEdge = Math.min(width / 2 / Math.max(Math.abs(ux), 0.01), height / 2 / Math.max(Math.abs(uy), 0.01))
+    const length = Math.min(travelled, toEdge + (model.routine ? 16 : 30) * sizes.unit)
+    this.tail.setAll({ x2: Math.round(ux * length), y2: Math.round(uy * length) })
+  }
+
+  private restyle({ model, halfSize, labelOffset }: LabeledPacket, sizes: StageSizes): void {
+    if (model.key !== this.model?.key)
+      setElementTarget(this.group.node, { kind: 'message', messageId: model.messageId })
+    this.model = model
+    this.sizes = sizes
+    const [width, height] = [halfSize.x * 2, halfSize.y * 2]
+    this.size = { width, height }
+    const held = model.heldAt !== undefined
+    this.group.show(true).setAll({
+      'aria-label': getAriaLabel(this.group, 'message', model.title),
+      'data-tone': model.tone,
+      'data-routine': String(model.routine),
+      'data-dot': String(labelOffset !== undefined),
+      'data-held': String(held),
+    })
+    this.body.setAll({
+      x: -width / 2,
+      y: -height / 2,
+      width,
+      height,
+      rx: model.carriesItems ? Math.min(6, height * 0.2) : height / 2,
+    })
+    const minSize = sizes.crowded ? CROWDED_HIT_SIZE : MIN_HIT_SIZE
+    const hitSize = { width: Math.max(width, minSize), height: Math.max(height, minSize) }
+    this.hit.setAll({ x: -hitSize.width / 2, y: -hitSize.height / 2, ...hitSize })
+    this.pauseIcon
+      .show(held)
+      .set('transform', `translate(${-width / 2 - 12 * sizes.unit},0) scale(${sizes.unit * 1.4})`)
+    const y = labelOffset ? height / 2 + sizes.small : -height / 2 + 4
+    this.number.setAll({ x: width / 2 + 4, y, 'font-size': sizes.small })
+  }
+}

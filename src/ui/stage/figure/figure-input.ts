@@ -1,0 +1,56 @@
+import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
+import type { StageRenderer } from '../draw/stage-renderer.ts'
+import { createFaultGestures, type GestureHandlers } from '../input/gestures.ts'
+import { attachKeyboardInput } from '../input/keyboard.ts'
+import { attachPointerInput } from '../input/pointer.ts'
+
+/** A touch that is held this long draws instead of scrolling. */
+const HOLD_TO_DRAW_MS = 200
+
+/**
+ * Attaches input to an essay figure, which has no menus or tools: a gesture that would open a menu toggles the target's
+ * fault instead. Returns a cleanup function.
+ */
+export function attachFigureInput(
+  svg: SVGSVGElement,
+  renderer: StageRenderer,
+  player: Player,
+  apply: (...interventions: readonly UntimedIntervention[]) => void,
+): () => void {
+  const faultGestures = createFaultGestures(player, apply)
+  const toggle = (target: StageTarget | null): void => (target ? faultGestures.toggleFault(target) : undefined)
+  const isDown = (target: StageTarget | null): boolean =>
+    target?.kind === 'node' && player.world().nodes.some(({ state }) => state.id === target.id && state.up === 'down')
+  const handlers: GestureHandlers = {
+    ...faultGestures,
+    openMenu: toggle,
+    // A tap only restarts a crashed server. Crashing one takes a long press, as in the app.
+    select: (target) => (isDown(target) ? toggle(target) : undefined),
+    applyTool: () => false,
+    extendsStrokes: () => false,
+    getActiveTool: () => null,
+  }
+  renderer.highlighter.setTabStop(undefined)
+  const cleanups = [
+    attachPointerInput(svg, renderer, handlers),
+    attachKeyboardInput(svg, renderer, handlers),
+    preventScrollAfterHold(svg),
+  ]
+  return () => cleanups.forEach((cleanup) => cleanup())
+}
+
+/** Lets an immediate vertical swipe scroll the page. A sideways swipe, or one after a short hold, draws. */
+function preventScrollAfterHold(svg: SVGSVGElement): () => void {
+  const controller = new AbortController()
+  const { signal } = controller
+  let touchedAt = 0
+  svg.addEventListener('touchstart', ({ timeStamp }) => (touchedAt = timeStamp), { signal, passive: true })
+  const onMove = (event: TouchEvent): void => {
+    if (event.cancelable && event.timeStamp - touchedAt >= HOLD_TO_DRAW_MS) event.preventDefault()
+  }
+  svg.addEventListener('touchmove', onMove, { signal, passive: false })
+  // Keep the browser's context menu, and keep a long press from toggling the fault twice.
+  svg.addEventListener('contextmenu', (event) => event.stopImmediatePropagation(), { signal, capture: true })
+  return () => controller.abort()
+}

@@ -1,0 +1,92 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import type { World } from '../../../../core/engine/world.ts'
+import type { Plan } from '../../../../core/engine/plan.ts'
+import { getNodeName } from '../../../../view-model/scene/display-names.ts'
+import { arePartitioned } from '../../../../view-model/scene/link-model.ts'
+import { hasLinkFault } from '../intervention-builders.ts'
+import type { MenuAction, FormFieldSpec } from './menu-action.ts'
+import { strings } from './strings.ts'
+
+export function getLinkActions(from: NodeId, to: NodeId, world: World, plan: Plan): readonly MenuAction[] {
+  const fromName = getNodeName(plan, from)
+  const toName = getNodeName(plan, to)
+  const oneWayField: FormFieldSpec = {
+    name: 'oneWay',
+    label: strings.onlyFrom({ from: fromName, to: toName }),
+    kind: 'toggle',
+    value: false,
+  }
+  const isCut = (x: NodeId, y: NodeId): boolean =>
+    world.links.some((link) => link.from === x && link.to === y && link.cut)
+  const heal: MenuAction = {
+    id: 'heal',
+    label: strings.heal(),
+    hint: strings.healHint(),
+    intervention: { do: 'heal', from, to },
+  }
+  return [
+    // Healing one link has no effect across a partition.
+    ...(hasLinkFault(from, to, world) && !arePartitioned(from, to, world) ? [heal] : []),
+    ...(isCut(from, to) && isCut(to, from)
+      ? []
+      : [{ id: 'cut', label: strings.cutBothWays(), intervention: { do: 'cut', from, to } } as const]),
+    ...oneWayCut(from, to, isCut(from, to), strings.cutOneWay({ from: fromName, to: toName })),
+    ...oneWayCut(to, from, isCut(to, from), strings.cutOneWay({ from: toName, to: fromName })),
+    {
+      id: 'slow',
+      label: strings.slowDown(),
+      intervention: { do: 'slowLink', from, to, delayMs: 100 },
+      form: [
+        {
+          name: 'delayMs',
+          label: strings.extraDelay(),
+          unit: strings.ms(),
+          kind: 'number',
+          value: 100,
+          min: 0,
+        },
+        oneWayField,
+      ],
+    },
+    {
+      id: 'lossy',
+      label: strings.lossy(),
+      intervention: { do: 'lossy', from, to, pct: 30 },
+      form: [
+        {
+          name: 'pct',
+          label: strings.lossRate(),
+          unit: strings.percent(),
+          kind: 'number',
+          value: 30,
+          min: 0,
+          max: 100,
+        },
+        oneWayField,
+      ],
+    },
+    {
+      id: 'narrow',
+      label: strings.narrow(),
+      hint: strings.narrowHint(),
+      intervention: { do: 'bandwidth', from, to, kbps: 64 },
+      form: [
+        {
+          name: 'kbps',
+          label: strings.bandwidth(),
+          unit: strings.kbps(),
+          kind: 'number',
+          value: 64,
+          min: 0.001,
+        },
+        oneWayField,
+      ],
+    },
+    ...(world.sides.length > 0
+      ? [{ id: 'healAll', label: strings.healAll(), intervention: { do: 'heal' } } as const]
+      : []),
+  ]
+}
+
+const oneWayCut = (from: NodeId, to: NodeId, isAlreadyCut: boolean, label: string): readonly MenuAction[] =>
+  isAlreadyCut ? [] : [{ id: `cut-${from}-${to}`, label, intervention: { do: 'cut', from, to, oneWay: true } }]

@@ -1,0 +1,89 @@
+import type { Value } from '../../../../core/engine/protocol.ts'
+import type { UntimedIntervention } from '../../../../runtime/player/player.ts'
+
+/** A form field. `name` is the intervention property that it sets, or a path such as `patch.term` or `value.0`. */
+export type FormFieldSpec = {
+  readonly name: string
+  readonly label: string
+  readonly unit?: string
+} & (
+  | { readonly kind: 'number'; readonly value: number; readonly min?: number; readonly max?: number }
+  /** A field whose input is parsed as a number if it looks like one, and is otherwise kept as text. */
+  | { readonly kind: 'value'; readonly value: string }
+  | { readonly kind: 'text'; readonly value: string }
+  | { readonly kind: 'toggle'; readonly value: boolean }
+  | ChoiceField
+  | { readonly kind: 'several'; readonly value: readonly string[]; readonly choices: readonly Choice[] }
+)
+interface ChoiceField {
+  readonly kind: 'choice'
+  readonly value: string
+  readonly choices: readonly Choice[]
+  /** Name of another field whose value this field must not repeat. */
+  readonly distinctFrom?: string
+}
+interface Choice {
+  /** An empty string omits the property from the intervention. */
+  readonly value: string
+  readonly label: string
+}
+
+export interface MenuAction {
+  readonly id: string
+  readonly label: string
+  readonly hint?: string
+  /** Whether the action destroys data that no other action can restore. */
+  readonly danger?: boolean
+  readonly intervention: UntimedIntervention
+  /** Fields to fill in before the intervention is applied. See `buildInterventionFromForm`. */
+  readonly form?: readonly FormFieldSpec[]
+}
+
+export type FormValue = string | number | boolean | readonly string[]
+export type FormValues = Readonly<Record<string, FormValue>>
+
+/** Returns the action's intervention with the form values applied. Missing values use the field's default. */
+export function buildInterventionFromForm(action: MenuAction, values: FormValues): UntimedIntervention {
+  let intervention: object = action.intervention
+  for (const field of action.form ?? []) {
+    const value = parseField(field, getFieldValue(field, values))
+    if (value !== undefined) intervention = setPath(intervention, field.name.split('.'), value)
+  }
+  return intervention as UntimedIntervention
+}
+
+export const getAvailableChoices = ({ choices, distinctFrom }: ChoiceField, values: FormValues): readonly Choice[] =>
+  distinctFrom === undefined ? choices : choices.filter(({ value }) => value !== values[distinctFrom])
+
+/** Returns the field's value, or the first available choice if the value equals that of its `distinctFrom` field. */
+export function getFieldValue(field: FormFieldSpec, values: FormValues): FormValue {
+  const input = values[field.name] ?? field.value
+  if (field.kind !== 'choice' || field.distinctFrom === undefined || input !== values[field.distinctFrom]) return input
+  return getAvailableChoices(field, values)[0]?.value ?? ''
+}
+
+function parseField(field: FormFieldSpec, input: FormValue): Value | undefined {
+  switch (field.kind) {
+    case 'number': {
+      const number = Number(input)
+      const atLeastMin = Math.max(field.min ?? -Infinity, Number.isFinite(number) ? number : field.value)
+      return Math.min(field.max ?? Infinity, atLeastMin)
+    }
+    case 'value':
+      return typeof input === 'string' && /^\s*-?\d+(\.\d+)?\s*$/.test(input) ? Number(input) : input
+    case 'text':
+    case 'choice':
+      return input === '' ? undefined : String(input)
+    case 'toggle':
+      return input === true
+    case 'several':
+      return Array.isArray(input) ? input : field.value
+  }
+}
+
+function setPath(target: unknown, [name = '', ...rest]: readonly string[], value: Value): object {
+  const isIndex = /^\d+$/.test(name)
+  const parts = { ...(target as Readonly<Record<string, unknown>> | undefined) }
+  parts[name] = rest.length === 0 ? value : setPath(parts[name], rest, value)
+  return isIndex ? Object.values(parts) : parts
+}

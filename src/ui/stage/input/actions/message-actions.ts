@@ -1,0 +1,55 @@
+import type { InFlightMessage, World } from '../../../../core/engine/world.ts'
+import { isLinkBlocked } from '../../../../view-model/scene/link-model.ts'
+import { toMessageRef } from '../intervention-builders.ts'
+import type { MenuAction, FormFieldSpec } from './menu-action.ts'
+import { strings } from './strings.ts'
+
+export function getMessageActions(message: InFlightMessage, world: World): readonly MenuAction[] {
+  const ref = toMessageRef(message.messageId)
+  const drop: MenuAction = {
+    id: 'drop',
+    label: strings.drop(),
+    hint: strings.dropHint(),
+    intervention: { do: 'drop', ...ref },
+  }
+  // A message on a blocked link will be lost anyway, so only Drop is offered.
+  if (isLinkBlocked(message.messageId.from, message.messageId.to, world)) return [drop]
+  const release: MenuAction = { id: 'release', label: strings.deliver(), intervention: { do: 'release', ...ref } }
+  const hold: MenuAction = {
+    id: 'hold',
+    label: strings.hold(),
+    hint: strings.holdHint(),
+    intervention: { do: 'hold', ...ref },
+  }
+  const duplicate: MenuAction = {
+    id: 'duplicate',
+    label: strings.duplicate(),
+    hint: strings.duplicateHint(),
+    intervention: { do: 'duplicate', ...ref },
+  }
+  const form = buildTamperForm(message)
+  const tamper: MenuAction = {
+    id: 'tamper',
+    label: strings.tamper(),
+    hint: strings.tamperHint(),
+    intervention: { do: 'tamper', ...ref, patch: {} },
+    form,
+  }
+  return [
+    drop,
+    ...(message.heldAt === undefined ? [release, hold] : [{ ...release, label: strings.release() }]),
+    duplicate,
+    ...(form.length > 0 ? [tamper] : []),
+  ]
+}
+
+function buildTamperForm({ message }: InFlightMessage): readonly FormFieldSpec[] {
+  return Object.entries(message).flatMap(([name, value]: [string, unknown]): FormFieldSpec[] => {
+    if (name === 'type') return []
+    const field = { name: `patch.${name}`, label: name }
+    if (typeof value === 'number') return [{ ...field, kind: 'number', value }]
+    if (typeof value === 'string') return [{ ...field, kind: 'value', value }]
+    if (typeof value === 'boolean') return [{ ...field, kind: 'toggle', value }]
+    return []
+  })
+}

@@ -1,0 +1,177 @@
+import { microsToMs, type NodeId } from '../../../../core/engine/protocol.ts'
+import { toggleFaultKinds } from '../../../../core/engine/interventions.ts'
+import type { Plan } from '../../../../core/engine/plan.ts'
+import type { NodeView, World } from '../../../../core/engine/world.ts'
+import { buildPartition } from '../intervention-builders.ts'
+import type { MenuAction } from './menu-action.ts'
+import { camelCaseToWords } from '../../../../view-model/scene/display-names.ts'
+import { toggleFaultStrings } from '../../../../view-model/scene/fault-strings.ts'
+import { getClientRequestActions, getOperatorActions, getServerRequestActions } from './request-actions.ts'
+import { strings } from './strings.ts'
+
+export function getNodeActions(node: NodeId, world: World, plan: Plan): readonly MenuAction[] {
+  const view = world.nodes.find((other) => other.state.id === node)
+  if (!view) return []
+  if (view.client) return clientActions(node, view, world, plan)
+  return [
+    ...lifecycleActions(node, view),
+    ...timerActions(node, view),
+    ...networkActions(node, world),
+    ...getServerRequestActions(node, world, plan),
+    ...(view.state.up === 'up' ? getOperatorActions(view, world, plan) : []),
+    ...clockActions(node, view),
+    ...toggleFaultActions(node, view),
+  ]
+}
+
+function clientActions(node: NodeId, view: NodeView, world: World, plan: Plan): readonly MenuAction[] {
+  const clockFaults: readonly string[] = plan.protocol.clientClockFaults?.(world.config) ?? []
+  return [
+    ...getClientRequestActions(node, world, plan),
+    ...lifecycleActions(node, view).filter(({ id }) => id === 'pause' || id === 'resume' || id === 'restart'),
+    ...clockActions(node, view).filter(({ id }) => clockFaults.includes(id)),
+  ]
+}
+
+function lifecycleActions(node: NodeId, { state }: NodeView): readonly MenuAction[] {
+  const crash: MenuAction = {
+    id: 'crash',
+    label: strings.crash(),
+    hint: strings.crashHint(),
+    intervention: { do: 'crash', node },
+  }
+  const wipe: MenuAction = {
+    id: 'wipe',
+    label: strings.wipe(),
+    hint: strings.wipeHint(),
+    danger: true,
+    intervention: { do: 'wipe', node },
+  }
+  switch (state.up) {
+    case 'down':
+      return [
+        {
+          id: 'restart',
+          label: strings.restart(),
+          hint: strings.restartHint(),
+          intervention: { do: 'restart', node },
+        },
+        wipe,
+      ]
+    case 'paused':
+      return [
+        {
+          id: 'resume',
+          label: strings.resume(),
+          hint: strings.resumeHint(),
+          intervention: { do: 'resume', node },
+        },
+        crash,
+        wipe,
+      ]
+    case 'up':
+      return [
+        crash,
+        { id: 'pause', label: strings.pause(), hint: strings.pauseHint(), intervention: { do: 'pause', node } },
+        wipe,
+      ]
+  }
+}
+
+const timerActions = (node: NodeId, { state, timers }: NodeView): readonly MenuAction[] =>
+  state.up !== 'up'
+    ? []
+    : timers.map(({ name }) => ({
+        id: `timeout-${name}`,
+        label: strings.timeout({ timer: camelCaseToWords(name) }),
+        intervention: { do: 'timeout', node, timer: name },
+      }))
+
+function networkActions(node: NodeId, world: World): readonly MenuAction[] {
+  const others = world.nodes.filter((other) => other.state.id !== node)
+  const servers = others.filter((other) => !other.client).map((other) => other.state.id)
+  const cutOff: MenuAction = {
+    id: 'cutOff',
+    label: strings.cutOff(),
+    hint: strings.cutOffHint(),
+    // Keep the existing partition among the other nodes.
+    intervention: { do: 'partition', sides: [[node], ...getRemainingSides(node, servers, world)] },
+  }
+  const isolate: MenuAction = {
+    id: 'isolate',
+    label: strings.isolate(),
+    intervention: buildPartition([node], world),
+  }
+  const heal: MenuAction = { id: 'heal', label: strings.healAll(), intervention: { do: 'heal' } }
+  const hasNetworkFault = world.sides.length > 0 || world.links.length > 0
+  return [...(servers.length > 0 ? [cutOff] : []), isolate, ...(hasNetworkFault ? [heal] : [])]
+}
+
+/** Returns the partition's sides without `node`. Clients that can reach `node` are put on no side, so they still can. */
+function getRemainingSides(node: NodeId, servers: readonly NodeId[], { sides }: World): NodeId[][] {
+  const remaining = sides.map((side) => side.filter((id) => servers.includes(id) || !side.includes(node)))
+  const others = servers.filter((id) => !remaining.flat().includes(id))
+  return [...remaining, others].filter((part) => part.length > 0)
+}
+
+const clockActions = (node: NodeId, { slowUs, clock }: NodeView): readonly MenuAction[] => [
+  {
+    id: 'slow',
+    label: strings.slow(),
+    hint: strings.slowHint(),
+    intervention: { do: 'slow', node, delayMs: 50 },
+    form: [
+      {
+        name: 'delayMs',
+        label: strings.extraTimePerEvent(),
+        unit: strings.ms(),
+        kind: 'number',
+        value: slowUs > 0 ? microsToMs(slowUs) : 50,
+        min: 0,
+      },
+    ],
+  },
+  {
+    id: 'skew',
+    label: strings.skew(),
+    intervention: { do: 'skew', node, offsetMs: 5000 },
+    form: [
+      {
+        name: 'offsetMs',
+        label: strings.clockOffset(),
+        unit: strings.ms(),
+        kind: 'number',
+        value: clock.offset === 0 ? 5000 : Math.round(microsToMs(clock.offset)),
+      },
+    ],
+  },
+  {
+    id: 'drift',
+    label: strings.drift(),
+    hint: strings.driftHint(),
+    intervention: { do: 'drift', node, driftPpm: 10_000 },
+    form: [
+      {
+        name: 'driftPpm',
+        label: strings.driftRate(),
+        unit: strings.ppm(),
+        kind: 'number',
+        value: clock.driftPpm === 0 ? 10_000 : clock.driftPpm,
+        min: -500_000,
+        max: 1_000_000,
+      },
+    ],
+  },
+]
+
+const toggleFaultActions = (node: NodeId, view: NodeView): readonly MenuAction[] =>
+  toggleFaultKinds.map((kind) => {
+    const labels = toggleFaultStrings[kind]
+    const isOn = view[kind]
+    return {
+      id: kind,
+      label: isOn ? labels.end() : labels.start(),
+      hint: isOn ? labels.endHint() : labels.startHint(),
+      intervention: { do: kind, node, on: !isOn },
+    }
+  })

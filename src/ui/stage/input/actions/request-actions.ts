@@ -1,0 +1,167 @@
+import type { ServerArgument, NodeId, OperationSpec } from '../../../../core/engine/protocol.ts'
+import type { Plan } from '../../../../core/engine/plan.ts'
+import type { NodeView, World } from '../../../../core/engine/world.ts'
+import type { UntimedIntervention } from '../../../../runtime/player/player.ts'
+import { translate } from '../../../../lib/i18n.ts'
+import { getNodeName } from '../../../../view-model/scene/display-names.ts'
+import {
+  canDirectClientTo,
+  getServerArgumentOptions,
+  formatServerArgument,
+} from '../../../../view-model/scene/request-targets.ts'
+import { canSubmitFromForm, nextUnusedValue } from '../../../../view-model/scene/format-requests.ts'
+import type { MenuAction, FormFieldSpec } from './menu-action.ts'
+import { strings } from './strings.ts'
+
+export function getServerRequestActions(server: NodeId, world: World, plan: Plan): readonly MenuAction[] {
+  const clients = getNodeIds(
+    world,
+    (view) => view.client && canDirectClientTo(view.state.id, server, plan, world.config),
+  )
+  const [first] = clients
+  if (first === undefined) return []
+  const clientField = clients.length > 1 ? [buildNodeField('client', strings.client(), clients, plan)] : []
+  return getOperations('client', plan).map((operation) => {
+    const intervention: UntimedIntervention = { do: 'op', client: first, op: operation.op, to: server }
+    return buildAction(operation, intervention, [
+      ...clientField,
+      ...buildOperationFields(operation, world, plan, server),
+    ])
+  })
+}
+
+export function getClientRequestActions(client: NodeId, world: World, plan: Plan): readonly MenuAction[] {
+  const servers = getNodeIds(
+    world,
+    (view) => !view.client && canDirectClientTo(client, view.state.id, plan, world.config),
+  )
+  const soleServer = servers.length === 1 ? servers[0] : undefined
+  return getOperations('client', plan).map((operation) => {
+    const intervention: UntimedIntervention = {
+      do: 'op',
+      client,
+      op: operation.op,
+      ...(soleServer !== undefined && { to: soleServer }),
+    }
+    const fields = buildOperationFields(operation, world, plan, soleServer)
+    if (servers.length < 2) return buildAction(operation, intervention, fields)
+    // If the argument must be a server other than the receiver, the receiver must be chosen explicitly.
+    const defaultLabel = operation.serverArgument?.except === 'asked' ? undefined : strings.defaultServer()
+    return buildAction(operation, intervention, [
+      ...fields,
+      buildNodeField('to', strings.to(), servers, plan, defaultLabel),
+    ])
+  })
+}
+
+/** Returns the operator commands for a server. Omits a command that needs a server argument but has no choices. */
+export const getOperatorActions = ({ state }: NodeView, world: World, plan: Plan): readonly MenuAction[] =>
+  getOperations('operator', plan)
+    .filter((operation) => !operation.leaderOnly || plan.protocol.view(state).kind === 'leader')
+    .map((operation) =>
+      buildAction(
+        operation,
+        { do: 'op', node: state.id, op: operation.op },
+        buildOperationFields(operation, world, plan, state.id),
+      ),
+    )
+    .filter(({ form = [] }) => form.every((field) => field.kind !== 'choice' || field.choices.length > 0))
+
+const getNodeIds = (world: World, predicate: (view: NodeView) => boolean): readonly NodeId[] =>
+  world.nodes.filter(predicate).map((view) => view.state.id)
+
+const getOperations = (by: OperationSpec['by'], plan: Plan): readonly OperationSpec[] =>
+  plan.protocol.operations.filter((operation) => operation.by === by && canSubmitFromForm(operation))
+
+const buildAction = (
+  { op, label }: OperationSpec,
+  intervention: UntimedIntervention,
+  form: readonly FormFieldSpec[],
+): MenuAction => {
+  const id = `op-${op}`
+  const text = translate(label)
+  return form.length > 0
+    ? { id, label: strings.withEllipsis({ act: text }), intervention, form }
+    : { id, label: text, intervention }
+}
+
+/** Builds a field for choosing a node. `emptyLabel` adds a first choice that leaves the node unspecified. */
+function buildNodeField(
+  name: string,
+  label: string,
+  ids: readonly NodeId[],
+  plan: Plan,
+  emptyLabel?: string,
+): FormFieldSpec {
+  const choices = ids.map((id) => ({ value: id, label: getNodeName(plan, id) }))
+  if (emptyLabel !== undefined) choices.unshift({ value: '', label: emptyLabel })
+  return { name, label, kind: 'choice', value: choices[0]?.value ?? '', choices }
+}
+
+interface KeyedOp {
+  readonly op: string
+  readonly key?: string | undefined
+}
+
+const keysIn = (ops: readonly Pick<KeyedOp, 'key'>[]): readonly string[] => ops.flatMap(({ key }) => key ?? [])
+
+/** Returns the keys used with the other data type: appends to a list and writes to a register do not see each other. */
+function getIncompatibleKeys({ semantics }: OperationSpec, ops: readonly KeyedOp[], plan: Plan): ReadonlySet<string> {
+  const kindOf = (op: string) => plan.protocol.operations.find((operation) => operation.op === op)?.semantics
+  const incompatible =
+    semantics === 'append' ? ['write', 'cas'] : semantics === 'write' || semantics === 'cas' ? ['append'] : []
+  return new Set(keysIn(ops.filter(({ op }) => incompatible.includes(kindOf(op) ?? ''))))
+}
+
+/**
+ * Builds the key and value fields, with the last used key and an unused value as defaults. For compare-and-set, the
+ * expected value is the last one written.
+ */
+function buildOperationFields(
+  operation: OperationSpec,
+  world: World,
+  plan: Plan,
+  receiver?: NodeId,
+): readonly FormFieldSpec[] {
+  const { takes, serverArgument } = operation
+  const ops = world.operations.map(({ op }) => op)
+  const serverField = serverArgument && buildServerField(serverArgument, world, plan, receiver)
+  const excluded = getIncompatibleKeys(operation, [...ops, ...plan.workload], plan)
+  const usable = (keys: readonly string[]) => keys.filter((candidate) => !excluded.has(candidate))
+  const key = usable(keysIn(ops)).at(-1) ?? usable(keysIn(plan.workload))[0] ?? 'x'
+  const keyField: FormFieldSpec =
+    serverField?.name === 'key' ? serverField : { name: 'key', label: strings.key(), kind: 'text', value: key }
+  const value = nextUnusedValue(operation, ops)
+  const valueField = (name: string, label: string, number: number): FormFieldSpec => ({
+    name,
+    label,
+    kind: 'value',
+    value: String(number),
+  })
+  const valueFields =
+    serverField?.name === 'value'
+      ? [serverField]
+      : typeof value === 'number'
+        ? [valueField('value', strings.value(), value)]
+        : [valueField('value.0', strings.expected(), value[0]), valueField('value.1', strings.next(), value[1])]
+  return [...(takes.includes('key') ? [keyField] : []), ...(takes.includes('value') ? valueFields : [])]
+}
+
+/** Builds a field whose choices are servers. Without `receiver`, the user picks the receiver in the same form. */
+function buildServerField(argument: ServerArgument, world: World, plan: Plan, receiver?: NodeId): FormFieldSpec {
+  const servers = getNodeIds(world, (view) => !view.client)
+  const label = translate(argument.label)
+  const choices = getServerArgumentOptions(argument, servers, receiver).map((value) => ({
+    value,
+    label: formatServerArgument(value, plan),
+  }))
+  const view = world.nodes.find((node) => node.state.id === receiver)
+  const candidates = view && argument.candidates?.(view.state)
+  const current = choices.filter(({ value }) => candidates?.includes(value) ?? true)
+  if (argument.in === 'value') {
+    return { name: 'value', label, kind: 'several', value: current.map(({ value }) => value), choices }
+  }
+  const mustDiffer = argument.except === 'asked' && receiver === undefined
+  const value = current[mustDiffer ? 1 : 0]?.value ?? ''
+  return { name: 'key', label, kind: 'choice', value, choices: current, ...(mustDiffer && { distinctFrom: 'to' }) }
+}

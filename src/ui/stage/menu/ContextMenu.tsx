@@ -1,0 +1,118 @@
+import { useState, useLayoutEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
+import { useDismiss } from '../../hooks/useDismiss.ts'
+import { useReturnFocus } from '../../hooks/useReturnFocus.ts'
+import type { MenuAnchor } from '../../state/ui-store.ts'
+import type { FormValues, FormFieldSpec } from '../input/actions/menu-action.ts'
+import { ActionForm } from './ActionForm.tsx'
+import { strings } from './strings.ts'
+
+export interface MenuEntry {
+  readonly id: string
+  readonly label: string
+  readonly hint?: string | undefined
+  /** Whether the entry destroys data irreversibly. */
+  readonly danger?: boolean | undefined
+  readonly form?: readonly FormFieldSpec[] | undefined
+  /** The entries of a submenu. */
+  readonly choices?: readonly MenuEntry[]
+  readonly onSelect: (values: FormValues) => void
+}
+
+interface ContextMenuProps {
+  readonly anchor: MenuAnchor
+  readonly title: string
+  readonly entries: readonly MenuEntry[]
+  /** Id of an entry whose form opens immediately. */
+  readonly initialEntryId?: string | undefined
+  readonly onClose: () => void
+}
+
+/** A context menu with forms and submenus. Opens beside the pointer, or as a bottom sheet on phones. */
+export function ContextMenu({ anchor, title, entries, initialEntryId, onClose }: ContextMenuProps) {
+  const [openEntry, setOpenEntry] = useState<MenuEntry | null>(
+    () => entries.find(({ id, form }) => form !== undefined && id === initialEntryId) ?? null,
+  )
+  useReturnFocus()
+  const perform = (entry: MenuEntry, values: FormValues) => {
+    onClose()
+    entry.onSelect(values)
+  }
+  if (openEntry?.form) {
+    return (
+      <MenuPopover key={openEntry.id} anchor={anchor} title={title} onClose={onClose}>
+        <ActionForm
+          title={openEntry.label}
+          fields={openEntry.form}
+          onCancel={() => setOpenEntry(null)}
+          onSubmit={(values) => perform(openEntry, values)}
+        />
+      </MenuPopover>
+    )
+  }
+  const visible = openEntry?.choices ?? entries
+  return (
+    <MenuPopover key={openEntry?.id ?? 'menu'} anchor={anchor} title={title} onClose={onClose}>
+      <ul role="menu" aria-label={title} onKeyDown={moveFocus}>
+        {visible.map((entry) => (
+          <li key={entry.id} role="none">
+            <button
+              type="button"
+              role="menuitem"
+              tabIndex={-1}
+              onClick={() => (entry.form || entry.choices ? setOpenEntry(entry) : perform(entry, {}))}
+              className={`flex min-h-11 w-full items-center justify-between gap-6 px-4 py-1 text-start text-14 outline-offset-[-3px] hover:bg-panel focus:bg-panel ${entry.danger ? 'text-lost' : ''}`}
+            >
+              <span className="whitespace-nowrap">{entry.label}</span>
+              <span className="text-end text-13 text-muted">{entry.hint}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {visible.length === 0 && <p className="px-4 py-2 text-14">{strings.targetGone()}</p>}
+    </MenuPopover>
+  )
+}
+
+function moveFocus(event: KeyboardEvent<HTMLUListElement>): void {
+  const items = [...event.currentTarget.querySelectorAll<HTMLElement>('[role=menuitem]')]
+  const at = items.indexOf(document.activeElement as HTMLElement)
+  const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: items.length - 1 }[event.key]
+  if (to === undefined) return
+  event.preventDefault()
+  event.stopPropagation()
+  items[(to + items.length) % items.length]?.focus()
+}
+
+interface MenuPopoverProps {
+  readonly anchor: MenuAnchor
+  readonly title: string
+  readonly onClose: () => void
+  readonly children: ReactNode
+}
+
+/** Positions the menu at the pointer, within the viewport, and focuses it. On phones, CSS moves it to the bottom. */
+function MenuPopover({ anchor, title, onClose, children }: MenuPopoverProps) {
+  const ref = useRef<HTMLDialogElement>(null)
+  useDismiss(ref, true, onClose)
+  useLayoutEffect(() => {
+    const dialog = ref.current
+    if (!dialog) return
+    const { width, height } = dialog.getBoundingClientRect()
+    dialog.style.setProperty('--x', `${Math.max(8, Math.min(anchor.x, innerWidth - width - 8))}px`)
+    dialog.style.setProperty('--y', `${Math.max(8, Math.min(anchor.y, innerHeight - height - 8))}px`)
+    dialog.querySelector<HTMLElement>('[role=menuitem], input, select')?.focus()
+  }, [anchor.x, anchor.y])
+  return (
+    <dialog
+      ref={ref}
+      open
+      aria-label={title}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable area must be reachable by keyboard
+      tabIndex={0}
+      className="sheet fixed z-40 flex max-w-none flex-col overflow-y-auto rounded-card border border-border bg-bg py-2 text-ink"
+    >
+      <p className="px-4 pt-1 pb-2 text-14 font-semibold text-muted">{title}</p>
+      {children}
+    </dialog>
+  )
+}

@@ -1,0 +1,167 @@
+import { useState } from 'react'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { intervene } from '../../state/intervene.ts'
+import { Button } from '../../components/Button.tsx'
+import { DrawerPanel } from '../../components/DrawerPanel.tsx'
+import { Section } from '../../components/Section.tsx'
+import { CheckboxGroup } from '../../components/CheckboxGroup.tsx'
+import { ActionForm } from './ActionForm.tsx'
+import { getMenuActions } from '../input/get-menu-actions.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
+import { buildInterventionFromForm, type MenuAction, type FormValues } from '../input/actions/menu-action.ts'
+import { useUi } from '../../state/ui-store.ts'
+import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
+import type { UntimedIntervention } from '../../../runtime/player/player.ts'
+import { strings } from './strings.ts'
+
+/** A drawer that offers partitions, node faults and link faults as forms, without pointing at the stage. */
+export function FaultsPanel() {
+  const openDrawer = useUi((ui) => ui.openDrawer)
+  const player = usePlayer()
+  const { plan } = player.run()
+  const nodes = usePlayerSelector(() =>
+    player.world().nodes.map(({ state, client }) => ({ id: state.id, name: getNodeName(plan, state.id), client })),
+  )
+  return (
+    <DrawerPanel title={strings.faults()} onClose={() => openDrawer(null)}>
+      <PartitionForm nodes={nodes} />
+      <NodeFaults nodes={nodes} />
+      <LinkFaults nodes={nodes} />
+    </DrawerPanel>
+  )
+}
+
+interface NodeOption {
+  readonly id: string
+  readonly name: string
+  readonly client: boolean
+}
+
+function useIntervene(): (intervention: UntimedIntervention) => void {
+  const player = usePlayer()
+  return (intervention) => intervene(player, intervention)
+}
+
+function PartitionForm({ nodes }: { nodes: readonly NodeOption[] }) {
+  const apply = useIntervene()
+  const [sideA, setSideA] = useState<readonly string[]>([])
+  const sideB = nodes.map(({ id }) => id).filter((id) => !sideA.includes(id))
+  return (
+    <Section title={strings.partition()}>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault()
+          apply({ do: 'partition', sides: [[...sideA], sideB] })
+        }}
+      >
+        <CheckboxGroup
+          label={strings.sideA()}
+          isLabelHidden
+          options={nodes.map(({ id, name }) => ({ value: id, label: name }))}
+          selected={sideA}
+          onChange={setSideA}
+        />
+        <div className="mt-2 flex flex-wrap gap-2">
+          <Button type="submit" variant="filled" disabled={sideA.length === 0 || sideB.length === 0}>
+            {strings.apply()}
+          </Button>
+          <Button variant="outline" onClick={() => apply({ do: 'heal' })}>
+            {strings.heal()}
+          </Button>
+        </div>
+        <Button variant="link" className="mt-1 text-14" onClick={() => apply({ do: 'heal', all: true })}>
+          {strings.healAll()}
+        </Button>
+      </form>
+    </Section>
+  )
+}
+
+const selectClass = 'h-11 rounded-cell border-[1.5px] border-border bg-bg px-3'
+
+function NodeFaults({ nodes }: { nodes: readonly NodeOption[] }) {
+  const [id, setId] = useState(nodes[0]?.id ?? '')
+  return (
+    <Section title={strings.oneNode()}>
+      <NodeSelect label={strings.node()} nodes={nodes} value={id} onChange={setId} />
+      <ActionList key={id} target={{ kind: 'node', id }} />
+    </Section>
+  )
+}
+
+function LinkFaults({ nodes }: { nodes: readonly NodeOption[] }) {
+  const [from, setFrom] = useState(nodes[0]?.id ?? '')
+  const [to, setTo] = useState(nodes[1]?.id ?? '')
+  return (
+    <Section title={strings.oneLink()}>
+      <div dir="ltr" className="flex items-center gap-3 rtl:justify-end">
+        <NodeSelect label={strings.from()} nodes={nodes} value={from} onChange={setFrom} />
+        <span aria-hidden="true">→</span>
+        <NodeSelect label={strings.to()} nodes={nodes} value={to} onChange={setTo} />
+      </div>
+      {from === to ? (
+        <p className="mt-2 text-14 text-muted">{strings.sameEndsError()}</p>
+      ) : (
+        <ActionList key={`${from}/${to}`} target={{ kind: 'link', from, to }} />
+      )}
+    </Section>
+  )
+}
+
+interface NodeSelectProps {
+  readonly label: string
+  readonly nodes: readonly NodeOption[]
+  readonly value: string
+  readonly onChange: (id: string) => void
+}
+
+function NodeSelect({ label, nodes, value, onChange }: NodeSelectProps) {
+  return (
+    <select aria-label={label} className={selectClass} value={value} onChange={(event) => onChange(event.target.value)}>
+      {nodes.map(({ id, name }) => (
+        <option key={id} value={id}>
+          {name}
+        </option>
+      ))}
+    </select>
+  )
+}
+
+function ActionList({ target }: { target: StageTarget }) {
+  const player = usePlayer()
+  const apply = useIntervene()
+  const [formAction, setFormAction] = useState<MenuAction | null>(null)
+  const actions = usePlayerSelector(() => getMenuActions(target, player.world(), player.run().plan))
+  const perform = (action: MenuAction, values: FormValues) => {
+    setFormAction(null)
+    apply(buildInterventionFromForm(action, values))
+  }
+  if (formAction?.form) {
+    return (
+      <div className="mt-3 -ms-4">
+        <ActionForm
+          title={formAction.label}
+          fields={formAction.form}
+          onCancel={() => setFormAction(null)}
+          onSubmit={(values) => perform(formAction, values)}
+        />
+      </div>
+    )
+  }
+  return (
+    <ul className="mt-2">
+      {actions.map((action) => (
+        <li key={action.id} className="border-b border-line">
+          <button
+            type="button"
+            onClick={() => (action.form ? setFormAction(action) : perform(action, {}))}
+            className={`flex min-h-11 w-full items-center justify-between gap-4 text-start text-14 hover:bg-panel ${action.danger ? 'text-lost' : ''}`}
+          >
+            <span>{action.label}</span>
+            <span className="text-end text-13 text-muted">{action.hint}</span>
+          </button>
+        </li>
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,87 @@
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import type { Timeline } from '../../../core/engine/timeline.ts'
+import type { World } from '../../../core/engine/world.ts'
+import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
+import type { StageTarget, FaultTool } from '../../state/stage-target.ts'
+import {
+  getInterceptableMessages,
+  buildMessageDrop,
+  findInterceptableMessage,
+  buildRegionToggle,
+  buildLinkToggle,
+} from '../input/intervention-builders.ts'
+import { runInterruptibly } from '../../state/time-slicing.ts'
+
+export const faultTools: readonly FaultTool[] = ['drop', 'cut', 'kill', 'skew']
+
+export const toolShortcuts: Readonly<Record<FaultTool, string>> = { drop: 'd', cut: 'c', kill: 'k', skew: 's' }
+
+export function canApplyTool(tool: FaultTool, target: StageTarget, world: World, plan: Plan): boolean {
+  switch (tool) {
+    case 'drop':
+      return target.kind === 'message' && findInterceptableMessage(target.messageId, world) !== undefined
+    case 'cut':
+      return target.kind === 'link' || target.kind === 'region'
+    case 'kill':
+      return target.kind === 'node' && !isClient(target.id, world)
+    case 'skew':
+      return target.kind === 'node' && (!isClient(target.id, world) || getClientClockFaults(world, plan).length > 0)
+  }
+}
+
+/** Returns the intended target of a click. With the Cut tool, a click on a message means its link. */
+export const resolveToolTarget = (tool: FaultTool, target: StageTarget): StageTarget =>
+  tool === 'cut' && target.kind === 'message'
+    ? { kind: 'link', from: target.messageId.from, to: target.messageId.to }
+    : target
+
+const isClient = (node: NodeId, { nodes }: World): boolean =>
+  nodes.some(({ state, client }) => state.id === node && client)
+
+const getClientClockFaults = ({ config }: World, { protocol }: Plan): readonly string[] =>
+  protocol.clientClockFaults?.(config) ?? []
+
+export function getToolForm(tool: FaultTool, target: StageTarget, world: World, plan: Plan): string {
+  const isClientSkew = tool === 'skew' && target.kind === 'node' && isClient(target.id, world)
+  return (isClientSkew && getClientClockFaults(world, plan)[0]) || tool
+}
+
+/** Returns the intervention for applying the tool, or `undefined` if the user must fill in a form first. */
+export function interventionForTool(
+  tool: FaultTool,
+  target: StageTarget,
+  world: World,
+): UntimedIntervention | undefined {
+  if (target.kind === 'message') return buildMessageDrop(target.messageId)
+  if (target.kind === 'link') return buildLinkToggle(target.from, target.to, world)
+  if (target.kind === 'region') return buildRegionToggle(target.nodes, world)
+  if (tool === 'skew') return undefined
+  const node = target.id
+  const isDown = world.nodes.some(({ state }) => state.id === node && state.up === 'down')
+  return isDown ? { do: 'restart', node } : { do: 'crash', node }
+}
+
+/** Pauses the player. If no message is in flight, seeks to where the next message is halfway to its receiver. */
+export function pauseAtMessage(player: Player): void {
+  player.pause()
+  if (getInterceptableMessages(player.world()).length > 0) return
+  runInterruptibly(() => {
+    const midpoint = findNextMidFlightTime(player.run().timeline, player.getState().at)
+    if (midpoint !== undefined) player.seek(midpoint)
+  })
+}
+
+function findNextMidFlightTime(timeline: Timeline, now: Micros): Micros | undefined {
+  const { endsAt } = timeline.plan
+  for (let id = timeline.traceCount(timeline.momentAt(now)); ; id++) {
+    while (id >= timeline.trace.length) if (!timeline.advanceStep()) return undefined
+    const event = timeline.trace[id]
+    if (!event || event.at > endsAt) return undefined
+    if (event.kind !== 'send') continue
+    const midpoint = Math.min(endsAt, Math.floor((event.at + event.arrivesAt) / 2))
+    timeline.advanceTo(midpoint)
+    // A message sent over a cut link is never in flight.
+    if (timeline.worldAt(timeline.momentAt(midpoint)).inFlight.length > 0) return midpoint
+  }
+}

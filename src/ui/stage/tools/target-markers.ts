@@ -1,0 +1,74 @@
+import type { Player } from '../../../runtime/player/player.ts'
+import type { StageTarget } from '../../state/stage-target.ts'
+import { SvgNode } from '../draw/svg-node.ts'
+import type { StageRenderer } from '../draw/stage-renderer.ts'
+import { getElementTarget } from '../input/hit-test.ts'
+import { useUi } from '../../state/ui-store.ts'
+import { canApplyTool } from './fault-tools.ts'
+
+const BADGE_OVERHANG_PX = 8
+/** Maximum number of numbered targets: one for each of the keys 1 to 9. */
+const MAX_NUMBERED = 9
+
+/** Outlines and numbers the targets of the active tool. Returns a cleanup function. */
+export function markToolTargets(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
+  let numbers: readonly SvgNode<'g'>[] = []
+  let marked: readonly SVGElement[] = []
+
+  const mark = (): void => {
+    for (const number of numbers) number.node.remove()
+    for (const element of marked) element.removeAttribute('data-target')
+    const { tool } = useUi.getState()
+    svg.toggleAttribute('data-aiming', tool !== null)
+    const world = player.world()
+    const found = !tool
+      ? []
+      : renderer.highlighter
+          .getFocusGroups()
+          .flat()
+          .flatMap((element): readonly [SVGElement, StageTarget][] => {
+            const target = getElementTarget(element)
+            return target && canApplyTool(tool, target, world, player.run().plan) ? [[element, target]] : []
+          })
+    marked = found.map(([element]) => element)
+    for (const element of marked) element.setAttribute('data-target', 'true')
+    numbers = marked.slice(0, MAX_NUMBERED).map((element, index) => addNumberBadge(element, index + 1, svg))
+    useUi.setState({ toolTargets: found.map(([, target]) => target) })
+  }
+
+  // Update after each paint: the drawn elements lag behind the world while a crack spreads, and activating the tool may
+  // have switched back from the logs to the stage.
+  renderer.addDrawHook(() => {
+    if (useUi.getState().tool) mark()
+    return []
+  })
+  const cleanups = [
+    player.subscribe(() => {
+      // The run is paused while a tool is active, so resuming playback deactivates the tool.
+      if (useUi.getState().tool && player.getState().status === 'playing') useUi.setState({ tool: null })
+    }),
+    useUi.subscribe((ui, before) => {
+      if (ui.tool !== before.tool) mark()
+    }),
+  ]
+  return () => {
+    cleanups.forEach((cleanup) => cleanup())
+    // The tool's targets are gone with the stage.
+    useUi.setState({ tool: null })
+  }
+}
+
+/** Adds a number badge at an element's upper right corner, in the middle of a link, or after a region name. */
+function addNumberBadge(element: SVGElement, number: number, svg: SVGSVGElement): SvgNode<'g'> {
+  const group = new SvgNode('g', 'number').set('aria-hidden', 'true')
+  const { x, y, width, height } = (element as SVGGraphicsElement).getBBox()
+  const kind = getElementTarget(element)?.kind
+  const isLink = kind === 'link'
+  const overflow = element.getBoundingClientRect().right + BADGE_OVERHANG_PX - svg.getBoundingClientRect().right
+  const corner = kind === 'region' ? x + width + BADGE_OVERHANG_PX : x + width - 6 - Math.max(0, overflow)
+  group.moveTo(isLink ? x + width / 2 : corner, isLink ? y + height / 2 : y + 6)
+  group.add('circle', 'ground')
+  group.add('text', 'digit').setText(String(number))
+  element.append(group.node)
+  return group
+}
