@@ -32,10 +32,10 @@ const WhoseTime = lazyComponent(() => import('../features/runs/compare/Compare.t
 const Rail = lazyComponent(() => import('../ui/stage/tools/Toolbar.tsx'), 'Toolbar')
 const RunControls = lazyComponent(() => import('../features/runs/compare/RunControls.tsx'), 'RunControls')
 const MoreControls = lazyComponent<'MoreControls', { children: ReactNode }>(
-  () => import('../ui/timeline/transport/Transport.tsx'),
-  'MoreControls',
+  () => import('../ui/timeline/transport/PlaybackBar.tsx'),
+  'MobilePlaybackControls',
 )
-const Transport = lazyComponent(() => import('../ui/timeline/transport/Transport.tsx'), 'Transport')
+const Transport = lazyComponent(() => import('../ui/timeline/transport/PlaybackBar.tsx'), 'PlaybackBar')
 const welcoming = () => import('../features/onboarding/Welcome.tsx')
 const Accompanying = lazyComponent(welcoming, 'Accompanying')
 const Welcome = lazyComponent(welcoming, 'Welcome')

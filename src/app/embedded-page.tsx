@@ -21,7 +21,7 @@ import { Stage } from '../ui/stage/Stage.tsx'
 import { ErrorBoundary } from '../ui/components/error-boundary/ErrorBoundary.tsx'
 import { useTheme } from '../ui/state/theme.ts'
 import { tickWhilePlaying } from '../ui/state/playback-clock.ts'
-import { Transport } from '../ui/timeline/transport/Transport.tsx'
+import { PlaybackBar } from '../ui/timeline/transport/PlaybackBar.tsx'
 import { WorkspaceContext } from '../ui/state/usePlayer.ts'
 import { VerdictLine } from '../features/inspector/verdicts/VerdictLine.tsx'
 import { strings as saysPage } from '../ui/strings.ts'
@@ -101,9 +101,9 @@ function Embedded({ first, asked }: { first: Workspace; asked: Asked }) {
         <ErrorBoundary view="TimelinePlace" className="page-timeline">
           <TimelinePlace>
             {asked.controls && (
-              <Transport>
+              <PlaybackBar>
                 <RunControls />
-              </Transport>
+              </PlaybackBar>
             )}
           </TimelinePlace>
         </ErrorBoundary>

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import type { Call, History } from '../../core/checkers/history.ts'
 import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
-import { extentOf } from '../../ui/timeline/history/chart.ts'
+import { getHistoryExtent } from '../../ui/timeline/history/history-layout.ts'
 import { HistoryChart } from '../../ui/timeline/history/HistoryChart.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { rowsOf } from './rows.ts'
@@ -82,10 +82,10 @@ export function Calls(props: CallsProps) {
           label={strings.callsOfHistory()}
           result={result}
           selected={selected}
-          accused={accused}
+          violating={accused}
           onSelect={(call: Call) => onSelect(call.id)}
-          nameOf={rowOf}
-          timeText={timeText}
+          getClientName={rowOf}
+          formatAt={timeText}
           axis={axis}
         />
       </div>
@@ -95,7 +95,7 @@ export function Calls(props: CallsProps) {
 
 /** Nothing is before the beginning. */
 function axisOf(history: History) {
-  const [from, to] = extentOf(history)
+  const [from, to] = getHistoryExtent(history)
   return [Math.max(0, from), to] as const
 }
 

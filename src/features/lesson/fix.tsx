@@ -48,7 +48,7 @@ export function fixBeside({ player, origin, isPreset }: Workspace): number {
 
 export function addFix(work: Workspace): void {
   const fix = work.origin.variants?.find(({ id }) => id === 'fixed')
-  if (fix) compareWithVariant(work, fix, transportSays.theFix())
+  if (fix) compareWithVariant(work, fix, transportSays.withFix())
 }
 
 /** Beside a broken promise. */

@@ -129,7 +129,7 @@ export function Welcome() {
   const seeFix = () => {
     const cutAt = msToMicros(getUserEdits(player.run().plan)[0]?.intervention.atMs ?? 0)
     const fixed = getFixedRun(player.run(), work)
-    if (fixed) player.addRun(fixed, { title: timeSays.theFix(), kind: 'fix' })
+    if (fixed) player.addRun(fixed, { title: timeSays.withFix(), kind: 'fix' })
     player.seek(cutAt - BEFORE_CUT)
     player.play()
   }

@@ -4,15 +4,15 @@ import { toggleCompare } from '../runs/compare/pair.ts'
 import { addStopHere } from '../stop-editor/store.ts'
 import { toggleLogs } from '../log-view/show.ts'
 import { hallKeys } from '../presentation/keys.ts'
-import { toggleView } from '../../ui/timeline/views/ViewSwitch.tsx'
+import { toggleTimeView } from '../../ui/timeline/views/TimeViewSwitch.tsx'
 import { getMenuActions } from '../../ui/stage/input/get-menu-actions.ts'
 import { listenForShortcuts, controlHandlesKey, isTextField } from '../../ui/browser/keyboard-shortcuts.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { deactivateTool, activateTool, applyActiveTool } from '../../ui/stage/tools/active-tool.ts'
 import { toolShortcuts, faultTools } from '../../ui/stage/tools/fault-tools.ts'
-import { loopHere, loopText, type Edge } from '../../ui/timeline/stepping/loop.ts'
-import { runUntil } from '../../ui/timeline/stepping/runUntil.ts'
-import { stepSignificant } from '../../ui/timeline/stepping/violation.ts'
+import { setLoopEdge, formatLoop, type LoopEdge } from '../../ui/timeline/stepping/playback-loop.ts'
+import { runUntil } from '../../ui/timeline/stepping/run-until.ts'
+import { stepSignificant } from '../../ui/timeline/stepping/next-violation.ts'
 import { strings } from './strings.ts'
 import type { StageTarget } from '../../ui/state/stage-target.ts'
 import { getFocusedOrSelectedNode } from '../../ui/stage/input/focused-node.ts'
@@ -37,10 +37,10 @@ const moves: Readonly<Record<string, Handler>> = {
 /** Only while the stage, what stands around it, or nothing has the focus; and they can be switched off (WCAG 2.1.4). */
 const letters: Readonly<Record<string, Handler>> = {
   '.': (player) => player.toggle(),
-  h: () => toggleView('calls'),
+  h: () => toggleTimeView('calls'),
   x: toggleCompare,
-  t: () => toggleView('messages'),
-  g: () => toggleView('charts'),
+  t: () => toggleTimeView('messages'),
+  g: () => toggleTimeView('charts'),
   j: toggleLogs,
   i: () => useUi.setState(({ isInspectorOpen: hasDetails }) => ({ isInspectorOpen: !hasDetails })),
   '?': () => useUi.getState().openDrawer('help'),
@@ -134,9 +134,9 @@ function middleOfFocus(): { readonly x: number; readonly y: number } {
   return { x: left + width / 2, y: top + height / 2 }
 }
 
-function loop(player: Player, edge: Edge): void {
-  loopHere(player, edge)
-  if (player.getState().loop) useUi.getState().showToast({ text: strings.loops({ stretch: loopText(player) }) })
+function loop(player: Player, edge: LoopEdge): void {
+  setLoopEdge(player, edge)
+  if (player.getState().loop) useUi.getState().showToast({ text: strings.loops({ stretch: formatLoop(player) }) })
 }
 
 /** To what happens next, or happened last, to the focused or selected node. */

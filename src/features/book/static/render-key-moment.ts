@@ -9,7 +9,7 @@ import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
-import { stillStrip } from '../../../ui/timeline/strip/still.ts'
+import { renderStaticStrip } from '../../../ui/timeline/strip/render-static.ts'
 import { stillSizes, type KeyMoment } from '../components/FigureBox.tsx'
 
 /** A whole figure as it stands at first; a live one with what has come of the first thing that the prose does to it. Needs a document. */
@@ -30,7 +30,7 @@ export async function tellingOf(figure: Figure, origin: Scenario, { sections }: 
   const { at, moment } = player.getState()
   const { strip } = figure
   const still = async (size: Pick<StageBox, 'width' | 'height'>) =>
-    strip ? stillStrip(run, strip, { ...size, scale: 1 }) : renderStaticStage(run, at, { ...size, scale: 1 })
+    strip ? renderStaticStrip(run, strip, { ...size, scale: 1 }) : renderStaticStage(run, at, { ...size, scale: 1 })
   return {
     sentence: getFigureCaption(figure, {}, run, moment),
     narrow: await still(stillSizes.narrow),

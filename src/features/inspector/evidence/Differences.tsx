@@ -2,7 +2,7 @@ import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
 import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
 import { Section } from '../../../ui/components/Section.tsx'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { useChange } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
+import { useLastEditEffect } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
 import { rowsOf } from './differing.ts'
 import { strings } from './strings.ts'
 
@@ -17,11 +17,11 @@ export function Differences() {
 function Table() {
   const player = usePlayer()
   const { plan } = player.run()
-  const change = useChange()
+  const change = useLastEditEffect()
   const isOver = usePlayerSelector((each) => each.getState().at >= plan.endsAt)
   // The story's column would answer what is still asked.
   if (!change || getUnansweredQuestions(plan, player.session()).length > 0) return null
-  const rows = rowsOf(change.apart, plan, isOver)
+  const rows = rowsOf(change.diff, plan, isOver)
   const wasTold = change.finding.was !== undefined
   if (rows.length === 0) return null
   return (

@@ -2,7 +2,7 @@ import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import { describeFinding } from '../../../view-model/narration/counterfactual/describe-finding.ts'
 import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
-import { useEach } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
+import { useEditEffects } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
 import { Section } from '../../../ui/components/Section.tsx'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { describeEditWithDuration } from '../../../view-model/narration/counterfactual/describe-action.ts'
@@ -18,7 +18,7 @@ export function PerActionEffects() {
 function Acts() {
   const { player, sharedScript: sent } = useWorkspace()
   const { moment } = usePlayerState()
-  const findings = useEach()
+  const findings = useEditEffects()
   const run = player.run()
   const { plan } = run
   // What would be without an act may be what is still asked.

@@ -5,7 +5,7 @@ import { loadProtocol } from '../../../content/protocol-registry.ts'
 import { getCues, getPlaybackAdvance } from '../../../runtime/player/pace.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
-import { stepSignificant } from '../../../ui/timeline/stepping/violation.ts'
+import { stepSignificant } from '../../../ui/timeline/stepping/next-violation.ts'
 import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import { getCaption } from '../../../view-model/narration/caption.ts'
 

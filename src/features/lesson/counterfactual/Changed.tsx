@@ -25,8 +25,8 @@ import { bandOf, saysWhatCame } from './band.ts'
 import { describeEditWithDuration } from '../../../view-model/narration/counterfactual/describe-action.ts'
 import { askWhatWillHappen, cameSo, canExpect, guessText, useExpected } from './expected.ts'
 import { backToStory } from './story.ts'
-import { icons } from '../../../ui/timeline/lanes/icons.ts'
-import { useChange } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
+import { interventionIcons } from '../../../ui/timeline/lanes/intervention-icons.ts'
+import { useLastEditEffect } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
 import { strings } from './strings.ts'
 
 /** In a run that somebody has acted upon: what they did, and what that has changed. */
@@ -38,7 +38,7 @@ export function Changed() {
   const [isFresh] = useState(() => state.status === 'playing')
   const run = player.run()
   const { plan } = run
-  const change = useChange()?.finding
+  const change = useLastEditEffect()?.finding
   const found = usePlayerSelector(() => change && refreshFindingCounts(change, run, player.getState().moment))
   const isPast = usePlayerSelector(() => found !== undefined && !isSoUntilRead(found, player))
   const leaders = usePlayerSelector(() => getLeadershipsUpTo(run, player.getState().moment).at(-1)?.leaders)
@@ -88,7 +88,7 @@ export function Changed() {
     <CaptionBox
       tone={band.tone}
       isNew={isBroken ? band.isNew : isFresh}
-      act={isBroken || !last ? undefined : last.isRemoved ? 'undo' : icons[last.intervention.do]}
+      act={isBroken || !last ? undefined : last.isRemoved ? 'undo' : interventionIcons[last.intervention.do]}
       over={band.over}
       text={band.text}
       action={<WaysBack />}

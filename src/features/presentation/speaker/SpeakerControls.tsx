@@ -7,7 +7,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Checkbox } from '../../../ui/components/Select.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { loopText } from '../../../ui/timeline/stepping/loop.ts'
+import { formatLoop } from '../../../ui/timeline/stepping/playback-loop.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { playOrPause } from './keys.ts'
 import { strings } from './strings.ts'
@@ -69,7 +69,7 @@ function Looping() {
   return (
     <Button variant="outline" className="text-14" onClick={() => player.loop(null)}>
       <Icon name="loop" />
-      {strings.loops({ stretch: loopText(player) })}
+      {strings.loops({ stretch: formatLoop(player) })}
       <span className="sr-only">{strings.endLoop()}</span>
       <Icon name="close" size={16} />
     </Button>

@@ -3,7 +3,7 @@ import { toggleCompare } from '../../runs/compare/pair.ts'
 import { digitKeys, toggleDark } from '../keys.ts'
 import { listenForShortcuts, controlHandlesKey } from '../../../ui/browser/keyboard-shortcuts.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { loopHere } from '../../../ui/timeline/stepping/loop.ts'
+import { setLoopEdge } from '../../../ui/timeline/stepping/playback-loop.ts'
 
 /** Past the end it would be another run: that is for the audience's window to begin. */
 export function playOrPause(player: Player): void {
@@ -23,8 +23,8 @@ const letters: Readonly<Record<string, (player: Player) => void>> = {
   '.': playOrPause,
   b: toggleDark,
   x: toggleCompare,
-  '[': (player) => loopHere(player, 'from'),
-  ']': (player) => loopHere(player, 'to'),
+  '[': (player) => setLoopEdge(player, 'from'),
+  ']': (player) => setLoopEdge(player, 'to'),
   '\\': (player) => player.loop(null),
   ...digitKeys,
 }

@@ -6,7 +6,7 @@ import { narrateEvent } from '../../../view-model/scene/narrate.ts'
 import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Select } from '../../../ui/components/Select.tsx'
-import { loopText } from '../../../ui/timeline/stepping/loop.ts'
+import { formatLoop } from '../../../ui/timeline/stepping/playback-loop.ts'
 import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { gif, webmFor, type Format } from './formats.ts'
 import { isTooLong, lastStretch, sizes, type Look } from './frames.ts'
@@ -37,7 +37,7 @@ export function Animation({ look }: { look: Look }) {
           <span className="font-semibold">{strings.animation()}</span>{' '}
           <span className="text-muted">
             {loop
-              ? strings.theLoop({ stretch: loopText(player) })
+              ? strings.theLoop({ stretch: formatLoop(player) })
               : strings.untilNow({
                   from: formatTime(stretch.from, plan),
                   to: formatTime(stretch.to, plan),

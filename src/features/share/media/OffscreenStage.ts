@@ -2,7 +2,7 @@ import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { paletteOf, type Palette } from '../../../ui/timeline/spacetime/palette.ts'
+import { getThemePalette, type DiagramPalette } from '../../../ui/timeline/spacetime/palette.ts'
 import { escapeHtml } from '../../../ui/browser/escape-html.ts'
 import { getEmbeddedFontCss } from '../../../ui/browser/embedded-fonts.ts'
 import { getAtRiskWrites } from '../../../ui/state/at-risk-writes.ts'
@@ -37,7 +37,7 @@ export class OffscreenStage {
   private readonly box = document.createElement('div')
   private readonly svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
   private readonly drawing: StageRenderer
-  private readonly palette: Palette
+  private readonly palette: DiagramPalette
   private readonly fonts: string
 
   /** `clock`: what movements go by; left out, the page's. */
@@ -49,7 +49,7 @@ export class OffscreenStage {
   private constructor(subject: Subject, { size, theme }: Look, fonts: string, clock: FrameClock | undefined) {
     this.subject = subject
     this.fonts = fonts
-    this.palette = paletteOf(theme)
+    this.palette = getThemePalette(theme)
     const { width, height } = sizes[size]
     this.width = width
     this.height = height
@@ -113,7 +113,7 @@ interface Placed {
   readonly width: number
   /** Of its upper edge. */
   readonly y: number
-  readonly palette: Palette
+  readonly palette: DiagramPalette
 }
 
 function legendOf(run: Run, moment: Moment, { width, y, palette }: Placed): string {

@@ -4,9 +4,9 @@ import { downloadImage, type ImageFormat } from '../../../ui/browser/download.ts
 import { OffscreenStage } from './OffscreenStage.ts'
 import { fileName, type Look, sizes } from './frames.ts'
 import { getDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
-import { frontierOf } from '../../../ui/timeline/frontier.ts'
-import { svgOf } from '../../../ui/timeline/spacetime/save.ts'
-import { legibleZoom, usual } from '../../../ui/timeline/spacetime/sizes.ts'
+import { getPlaybackFrontier } from '../../../ui/timeline/playback-frontier.ts'
+import { renderDiagramSvg } from '../../../ui/timeline/spacetime/export-svg.ts'
+import { getLegibleDiagramZoom, DEFAULT_DIAGRAM_SIZES } from '../../../ui/timeline/spacetime/diagram-sizes.ts'
 
 /** The shown run at the playhead, as a file. */
 export async function saveStage(player: Player, kind: ImageFormat, look: Look): Promise<void> {
@@ -28,18 +28,21 @@ const WIDEST_PX = 8000
 /** The shown run in space and time, from its beginning as far as it was shown, as a file. */
 export async function saveSpaceTime(player: Player, kind: ImageFormat, { size, theme }: Look): Promise<void> {
   const { timeline, plan } = player.run()
-  const frontier = frontierOf(player)
+  const frontier = getPlaybackFrontier(player)
   const chronicle = getDiagramModel(timeline, frontier)
   // It learns as much at once as a frame has room for.
   while (!chronicle.advance(frontier));
 
   const { lanes } = chronicle
   const {
-    names,
-    pitch: [, pitch],
-  } = usual
+    labelWidth: names,
+    spacingRange: [, pitch],
+  } = DEFAULT_DIAGRAM_SIZES
   const seen = sizes[size].width - names
-  const width = Math.min(WIDEST_PX, Math.max(seen, (seen * legibleZoom(plan, seen) * frontier.at) / plan.endsAt))
+  const width = Math.min(
+    WIDEST_PX,
+    Math.max(seen, (seen * getLegibleDiagramZoom(plan, seen) * frontier.at) / plan.endsAt),
+  )
   const scale = width / Math.max(1, frontier.at)
   const sheet = {
     scale,
@@ -50,6 +53,12 @@ export async function saveSpaceTime(player: Player, kind: ImageFormat, { size, t
     laneSpacing: pitch,
     firstLaneY: Math.round(pitch * 0.64),
   }
-  const svg = await svgOf(player, { chronicle, sheet, cone: undefined, sizes: usual, theme })
+  const svg = await renderDiagramSvg(player, {
+    model: chronicle,
+    coords: sheet,
+    cone: undefined,
+    sizes: DEFAULT_DIAGRAM_SIZES,
+    theme,
+  })
   await downloadImage(fileName(`${plan.scenario.id}-space-time`, [frontier.at], plan, kind), svg, kind)
 }

@@ -14,20 +14,19 @@ import { getCallLatency, type TimeBins } from '../../../view-model/scene/charts/
 import { joinWithCommas, formatList, formatTime } from '../../../view-model/scene/display-names.ts'
 import { formatLossReason } from '../../../view-model/scene/undelivered-markers.ts'
 import { formatDuration } from '../../../view-model/scene/format-duration.ts'
-import { frontierOf } from '../frontier.ts'
-import { chartsOf, readingsAt, percentText, type ChartId } from './present.ts'
+import { getPlaybackFrontier } from '../playback-frontier.ts'
+import { getVisibleCharts, getChartValuesAt, formatChartPercent, type ChartId } from './chart-values.ts'
 import { strings } from './strings.ts'
 
 interface ChartsTableProps {
   readonly player: Player
-  readonly tally: TimeBins
+  readonly bins: TimeBins
   readonly hasLeaders: boolean
-  /** The player's: it tells the present anew with each, and not while a run plays. */
+  /** The player's version, passed only to trigger a re-render. Does not change during playback. */
   readonly version: number
 }
 
-/** Of a run that has lost its leader often, the last times. */
-const MOST_TOLD = 8
+const MAX_LISTED_GAPS = 8
 
 const titles = {
   answered: strings.answeredRow,
@@ -37,31 +36,31 @@ const titles = {
   messages: strings.messagesRow,
 } as const
 
-/** The charts in words, for those who do not see them. */
-export const ChartsTable = memo(function ChartsTable({ player, tally, hasLeaders }: ChartsTableProps) {
+/** A text alternative to the charts, for screen readers. */
+export const ChartsTable = memo(function ChartsTable({ player, bins, hasLeaders }: ChartsTableProps) {
   const { timeline, plan } = player.run()
   const { at: now } = player.getState()
-  const frontier = frontierOf(player)
-  const reigns = getLeadershipIntervals(getRoleChanges(timeline, frontier))
-  const readings = readingsAt(tally, reigns, now, frontier.at)
-  const summaries = summariesOf(tally, plan, reigns, frontier.at)
+  const frontier = getPlaybackFrontier(player)
+  const leadership = getLeadershipIntervals(getRoleChanges(timeline, frontier))
+  const values = getChartValuesAt(bins, leadership, now, frontier.at)
+  const summaries = summarizeCharts(bins, plan, leadership, frontier.at)
   return (
-    // Without the margin: where languages run from right to left, a pixel of it could be scrolled to.
+    // `m-0`: in right-to-left locales, the margin of `sr-only` would add one pixel of scrollable overflow.
     <div className="sr-only m-0">
       <table>
         <caption>{strings.table()}</caption>
         <thead>
           <tr>
             <th scope="col">{strings.chart()}</th>
-            <th scope="col">{strings.now({ time: formatTime(now, plan) })}</th>
-            <th scope="col">{strings.shown({ time: formatTime(frontier.at, plan) })}</th>
+            <th scope="col">{strings.playheadColumn({ time: formatTime(now, plan) })}</th>
+            <th scope="col">{strings.totalColumn({ time: formatTime(frontier.at, plan) })}</th>
           </tr>
         </thead>
         <tbody>
-          {chartsOf(plan, hasLeaders).map((id) => (
+          {getVisibleCharts(plan, hasLeaders).map((id) => (
             <tr key={id}>
               <th scope="row">{titles[id]()}</th>
-              <td>{readings[id].value}</td>
+              <td>{values[id].value}</td>
               <td>{summaries[id]}</td>
             </tr>
           ))}
@@ -71,41 +70,40 @@ export const ChartsTable = memo(function ChartsTable({ player, tally, hasLeaders
   )
 })
 
-/** What became of it all, as far as the run was shown. */
-function summariesOf(
-  tally: TimeBins,
+function summarizeCharts(
+  bins: TimeBins,
   plan: Plan,
-  reigns: readonly LeadershipInterval[],
-  knownAt: Micros,
+  leadership: readonly LeadershipInterval[],
+  frontierAt: Micros,
 ): Readonly<Record<ChartId, string>> {
-  const { total } = tally
-  const latencies = tally.succeeded.map(getCallLatency).sort((a, b) => a - b)
+  const { total } = bins
+  const latencies = bins.succeeded.map(getCallLatency).sort((a, b) => a - b)
   const time = (at: Micros) => formatTime(at, plan)
   const median = latencies[(latencies.length - 1) >> 1]
-  const availability = getAvailabilityUpTo(tally, knownAt)
-  const gaps = reigns.filter(({ leaders: who }) => who.length === 0)
-  const stretches = gaps.map(({ from, to }) =>
+  const availability = getAvailabilityUpTo(bins, frontierAt)
+  const gaps = leadership.filter(({ leaders }) => leaders.length === 0)
+  const gapLabels = gaps.map(({ from, to }) =>
     to === Infinity
       ? strings.leaderlessSince({ from: time(from) })
-      : strings.leaderlessOnce({ from: time(from), to: time(to) }),
+      : strings.leaderlessInterval({ from: time(from), to: time(to) }),
   )
   return {
-    answered: strings.answeredSoFar({ ...total, open: tally.open.size }),
+    answered: strings.answeredSoFar({ ...total, open: bins.open.size }),
     latency:
       median === undefined
-        ? strings.noAnswer()
-        : strings.latencySoFar({ median: formatDuration(median), longest: formatDuration(tally.max.latency) }),
-    available: availability === null ? strings.none() : percentText(availability),
+        ? strings.noResponses()
+        : strings.latencySoFar({ median: formatDuration(median), longest: formatDuration(bins.max.latency) }),
+    available: availability === null ? strings.none() : formatChartPercent(availability),
     leaderless:
-      stretches.length === 0
-        ? strings.alwaysLed()
+      gapLabels.length === 0
+        ? strings.neverLeaderless()
         : strings.leaderlessTotal({
-            total: formatDuration(getLeaderlessTime(reigns, knownAt)),
-            stretches: formatList(stretches.slice(-MOST_TOLD)),
+            total: formatDuration(getLeaderlessTime(leadership, frontierAt)),
+            stretches: formatList(gapLabels.slice(-MAX_LISTED_GAPS)),
           }),
     messages: joinWithCommas([
-      strings.ofThem({ what: strings.keyDelivered(), number: total.delivered }),
-      ...lossReasons.map((why) => strings.ofThem({ what: formatLossReason(why), number: total[why] })),
+      strings.labeledCount({ what: strings.keyDelivered(), number: total.delivered }),
+      ...lossReasons.map((reason) => strings.labeledCount({ what: formatLossReason(reason), number: total[reason] })),
     ]),
   }
 }

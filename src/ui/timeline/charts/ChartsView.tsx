@@ -16,150 +16,162 @@ import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useLargeText } from '../../state/useLargeText.ts'
 import { usePlayer } from '../../state/usePlayer.ts'
 import { showOperation } from '../../state/inspector-actions.ts'
-import { bandLines, headOf, large as largeAxis, rowsIn, usual as usualAxis, type RowSizes } from '../pane/axis.ts'
-import { Bands } from '../pane/Bands.tsx'
+import {
+  assignFaultLabelLines,
+  getFaultHeaderHeight,
+  LARGE_PANE_SIZES,
+  fitRows,
+  DEFAULT_PANE_SIZES,
+  type RowSizes,
+} from '../pane/time-axis.ts'
+import { FaultBands } from '../pane/FaultBands.tsx'
 import { TimePane } from '../pane/TimePane.tsx'
 import { useTimePane } from '../pane/useTimePane.ts'
-import { AnswerList } from './AnswerList.tsx'
+import { ResponseList } from './ResponseList.tsx'
 import { ChartsTable } from './ChartsTable.tsx'
-import { Plots } from './Plots.tsx'
-import { chartsOf, readingsAt, type ChartId, type Reading } from './present.ts'
-import { scalesOf } from './scales.ts'
-import { useSeries } from './useSeries.ts'
+import { ChartPlots } from './ChartPlots.tsx'
+import { getVisibleCharts, getChartValuesAt, type ChartId, type ChartValue } from './chart-values.ts'
+import { getChartScales } from './chart-scales.ts'
+import { useChartSeries } from './useChartSeries.ts'
 import { strings } from './strings.ts'
 import './charts.css'
 
-/** So high there is room for more lines with the words of faults. */
-const ROOMY_PX = 260
+const TALL_PANE_PX = 260
 
-const usual: RowSizes = { ...usualAxis, names: 236, pitch: [22, 52] }
-const large: RowSizes = { ...largeAxis, names: 330, pitch: [24, 64] }
-/** On a phone a label stands above its value. */
-const narrow: RowSizes = { ...usualAxis, names: 130, pitch: [56, 56] }
-const NARROW = '(max-width: 699px)'
+const defaultSizes: RowSizes = { ...DEFAULT_PANE_SIZES, labelWidth: 236, spacingRange: [22, 52] }
+const largeSizes: RowSizes = { ...LARGE_PANE_SIZES, labelWidth: 330, spacingRange: [24, 64] }
+/** Sizes for phones, where each label is stacked above its value. */
+const narrowSizes: RowSizes = { ...DEFAULT_PANE_SIZES, labelWidth: 130, spacingRange: [56, 56] }
+const NARROW_QUERY = '(max-width: 699px)'
 
-/** Above what is drawn of each chart, and below the last. */
-const AIR_PX = 6
+const CHART_GAP_PX = 6
 
-/** No more bins than can be told apart, and than anyone would read. */
-const BIN_PX = 6
-const MOST_BINS = 120
-const binsIn = (width: number): number => Math.max(1, Math.min(MOST_BINS, Math.floor(width / BIN_PX)))
+const MIN_BIN_PX = 6
+const MAX_BINS = 120
+const getBinCount = (width: number): number => Math.max(1, Math.min(MAX_BINS, Math.floor(width / MIN_BIN_PX)))
 
-/** Small charts over one axis of virtual time, of the shown run as far as it was shown; faults are bands behind them all. */
+/** Charts of throughput, latency, availability, leadership and messages on a shared time axis. */
 export function ChartsView() {
   const { plan } = usePlayer().run()
   const isLarge = useLargeText()
-  const isNarrow = useMediaQuery(NARROW)
-  const sizes = isLarge ? large : isNarrow ? narrow : usual
-  const time = useTimePane([0, plan.endsAt], sizes.names)
-  const { view, zoom, seen, width, scale, left, right, again, isMeasured, bring } = time
-  const hop = useMemo(() => getMedianServerDelay(plan), [plan])
-  const series = useSeries(getBinWidth(plan.endsAt / zoom, binsIn(seen), hop), left / scale, right / scale)
-  const { player, version, now, knownAt, tally, reigns, faults, selected, chosen } = series
-
-  const hasLeaders = reigns.length > 0
-  const shown = useMemo(() => chartsOf(plan, hasLeaders), [plan, hasLeaders])
-  const lines = bandLines(faults, scale, sizes.letter, view.height < ROOMY_PX ? 2 : 3)
-  // A fault may come at any time; the stage above should not move then.
-  const head = headOf(lines, sizes, 1)
-  const { pitch, height, wanted } = rowsIn(sizes, shown.length, view.height, head + AIR_PX)
-  const plot = useMemo(() => ({ scale, height: pitch - AIR_PX - 1 }), [scale, pitch])
-  const { max: most, width: binWidth } = tally
-  const scales = useMemo(
-    () => scalesOf({ max: most, width: binWidth }, plot.height),
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- `most` grows in its place
-    [most.completed, most.delivered, most.undelivered, most.latency, binWidth, plot.height],
+  const isNarrow = useMediaQuery(NARROW_QUERY)
+  const sizes = isLarge ? largeSizes : isNarrow ? narrowSizes : defaultSizes
+  const time = useTimePane([0, plan.endsAt], sizes.labelWidth)
+  const { view, zoom, visibleWidth, width, scale, left, right, repeatLabelX, isMeasured, reveal } = time
+  const medianDelay = useMemo(() => getMedianServerDelay(plan), [plan])
+  const series = useChartSeries(
+    getBinWidth(plan.endsAt / zoom, getBinCount(visibleWidth), medianDelay),
+    left / scale,
+    right / scale,
   )
-  const topOf = (chart: number) => head + chart * pitch
-  const plotTopOf = (chart: number) => topOf(chart) + AIR_PX
-  const latencyTop = plotTopOf(shown.indexOf('latency'))
+  const { player, version, now, frontierAt, bins, leadership, faults, selectedOpId, selectedCall } = series
 
-  const [isOver, setOver] = useState(false)
+  const hasLeaders = leadership.length > 0
+  const charts = useMemo(() => getVisibleCharts(plan, hasLeaders), [plan, hasLeaders])
+  const labelLines = assignFaultLabelLines(faults, scale, sizes.charWidth, view.height < TALL_PANE_PX ? 2 : 3)
+  // Reserve one label line, so that the stage does not shift when the first fault appears.
+  const headerHeight = getFaultHeaderHeight(labelLines, sizes, 1)
+  const { laneSpacing, height, preferredHeight } = fitRows(
+    sizes,
+    charts.length,
+    view.height,
+    headerHeight + CHART_GAP_PX,
+  )
+  const plot = useMemo(() => ({ scale, height: laneSpacing - CHART_GAP_PX - 1 }), [scale, laneSpacing])
+  const { max, width: binWidth } = bins
+  const scales = useMemo(
+    () => getChartScales({ max, width: binWidth }, plot.height),
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- `max` is mutated in place
+    [max.completed, max.delivered, max.undelivered, max.latency, binWidth, plot.height],
+  )
+  const topOf = (chart: number) => headerHeight + chart * laneSpacing
+  const plotTopOf = (chart: number) => topOf(chart) + CHART_GAP_PX
+  const latencyTop = plotTopOf(charts.indexOf('latency'))
+
+  const [isHovering, setHovering] = useState(false)
   const onPick = useStableCallback(({ op, calledAt, at }: CompletedCall) =>
     showOperation(player, { op, calledAt, returnedAt: at }),
   )
-  const hitAt = ({ x, y }: Point, reach: number): CompletedCall | undefined =>
-    getSuccessfulCallsBetween(tally, (x - reach) / scale, (x + reach) / scale)
-      .map((answer) => {
-        const isOff = { x: answer.at * scale - x, y: latencyTop + scales.yOf(getCallLatency(answer)) - y }
-        return { answer, distance: Math.hypot(isOff.x, isOff.y) }
+  const hitTest = ({ x, y }: Point, radius: number): CompletedCall | undefined =>
+    getSuccessfulCallsBetween(bins, (x - radius) / scale, (x + radius) / scale)
+      .map((call) => {
+        const offset = { x: call.at * scale - x, y: latencyTop + scales.yOf(getCallLatency(call)) - y }
+        return { call, distance: Math.hypot(offset.x, offset.y) }
       })
-      .filter(({ distance }) => distance <= reach)
+      .filter(({ distance }) => distance <= radius)
       .toSorted((a, b) => b.distance - a.distance)
-      .at(-1)?.answer
-  // Whoever scrubs does not wait for what is only heard.
-  const heard = useDeferredValue(version)
+      .at(-1)?.call
+  // Deferred so that content for screen readers does not slow down scrubbing.
+  const deferredVersion = useDeferredValue(version)
 
   return (
     <div className="charts" dir="ltr">
-      <Key total={tally.total} />
+      <Legend total={bins.total} />
       <TimePane
         {...{ time, sizes, height }}
         label={strings.charts()}
-        isPlayed
-        selectedAt={chosen?.at}
-        timeText={(at, apart) => formatTime(at, plan, apart)}
-        className={`charts-lane ${isOver ? 'charts-over' : ''}`}
-        style={{ '--wanted': `${wanted}px` } as CSSProperties}
-        names={
-          <Readings
-            readings={readingsAt(tally, reigns, now, knownAt)}
-            tops={scales.tops}
-            {...{ shown, topOf, pitch, height }}
+        hasPlayhead
+        selectedAt={selectedCall?.at}
+        formatAt={(at, tickInterval) => formatTime(at, plan, tickInterval)}
+        className={`charts-lane ${isHovering ? 'charts-over' : ''}`}
+        style={{ '--wanted': `${preferredHeight}px` } as CSSProperties}
+        rowLabels={
+          <ValueLabels
+            values={getChartValuesAt(bins, leadership, now, frontierAt)}
+            maxLabels={scales.maxLabels}
+            {...{ charts, topOf, rowHeight: laneSpacing, height }}
           />
         }
-        pointing={{
+        picking={{
           player,
-          hitAt,
-          onSelect: (answer) => answer && onPick(answer),
-          onHover: (answer) => setOver(answer !== undefined),
+          hitTest,
+          onSelect: (call) => call && onPick(call),
+          onHover: (call) => setHovering(call !== undefined),
         }}
       >
-        <Bands
-          {...{ faults, lines, width }}
-          lanePx={sizes.lane}
+        <FaultBands
+          {...{ faults, labelLines, width }}
+          lineHeight={sizes.bandHeight}
           x={(at) => at * scale}
-          timeText={(at) => formatTime(at, plan)}
+          formatAt={(at) => formatTime(at, plan)}
         />
         {isMeasured && (
-          <Plots
+          <ChartPlots
             topOf={plotTopOf}
-            height={height - sizes.axis}
-            px={sizes.px}
-            {...{ series, shown, scales, plot, width, again }}
+            height={height - sizes.axisHeight}
+            fontSize={sizes.fontSize}
+            {...{ series, charts, scales, plot, width, repeatLabelX }}
           />
         )}
-        <AnswerList
+        <ResponseList
           top={latencyTop}
           yOf={scales.yOf}
-          version={heard}
-          {...{ player, tally, selected, scale, onPick, bring }}
+          version={deferredVersion}
+          {...{ player, bins, selectedOpId, scale, onPick, reveal }}
         />
       </TimePane>
-      <ChartsTable {...{ player, tally, hasLeaders }} version={heard} />
+      <ChartsTable {...{ player, bins, hasLeaders }} version={deferredVersion} />
     </div>
   )
 }
 
-/** What each pattern stands for, of those that occur. */
-function Key({ total }: { total: TimeBins['total'] }) {
+function Legend({ total }: { total: TimeBins['total'] }) {
   const entries = [
-    { look: 'ok', title: strings.keyOk(), isThere: countCompletedCalls(total) > 0 },
-    { look: 'failed', title: strings.keyFailed(), isThere: total.failed > 0 },
-    { look: 'unknown', title: strings.keyUnknown(), isThere: total.unknown > 0 },
-    { look: 'waiting', title: strings.keyWaiting(), isThere: total.openThrough > 0 },
-    { look: 'delivered', title: strings.keyDelivered(), isThere: total.delivered > 0 },
-    { look: 'gone', title: strings.keyGone(), isThere: countUndelivered(total) > 0 },
+    { pattern: 'ok', title: strings.keyOk(), isPresent: countCompletedCalls(total) > 0 },
+    { pattern: 'failed', title: strings.keyFailed(), isPresent: total.failed > 0 },
+    { pattern: 'unknown', title: strings.keyUnknown(), isPresent: total.unknown > 0 },
+    { pattern: 'waiting', title: strings.keyWaiting(), isPresent: total.openThrough > 0 },
+    { pattern: 'delivered', title: strings.keyDelivered(), isPresent: total.delivered > 0 },
+    { pattern: 'gone', title: strings.keyUndelivered(), isPresent: countUndelivered(total) > 0 },
   ]
   return (
     <ul className="charts-key" aria-hidden="true">
       {entries
-        .filter(({ isThere }) => isThere)
-        .map(({ look, title }) => (
-          <li key={look}>
+        .filter(({ isPresent }) => isPresent)
+        .map(({ pattern, title }) => (
+          <li key={pattern}>
             <svg width={16} height={11}>
-              <rect className={`charts-${look}`} x={0.5} y={0.5} width={15} height={10} />
+              <rect className={`charts-${pattern}`} x={0.5} y={0.5} width={15} height={10} />
             </svg>
             {title}
           </li>
@@ -168,32 +180,30 @@ function Key({ total }: { total: TimeBins['total'] }) {
   )
 }
 
-interface ReadingsProps {
-  readonly shown: readonly ChartId[]
-  readonly readings: Readonly<Record<ChartId, Reading>>
-  /** What the upper edge of a chart stands for. */
-  readonly tops: Readonly<Partial<Record<ChartId, string>>>
+interface ValueLabelsProps {
+  readonly charts: readonly ChartId[]
+  readonly values: Readonly<Record<ChartId, ChartValue>>
+  readonly maxLabels: Readonly<Partial<Record<ChartId, string>>>
   readonly topOf: (chart: number) => number
-  readonly pitch: number
+  readonly rowHeight: number
   readonly height: number
 }
 
-/** What each chart is, and its value at the playhead. */
-function Readings({ shown, readings, tops, topOf, pitch, height }: ReadingsProps) {
+function ValueLabels({ charts, values, maxLabels, topOf, rowHeight, height }: ValueLabelsProps) {
   return (
     <ul className="chart-names charts-readings" aria-label={strings.atPlayhead()} style={{ height }}>
-      {shown.map((id, i) => {
-        const { value, isSum, gone } = readings[id]
+      {charts.map((id, i) => {
+        const { value, isCumulative, undelivered } = values[id]
         return (
-          <li key={id} style={{ top: topOf(i), height: pitch }}>
+          <li key={id} style={{ top: topOf(i), height: rowHeight }}>
             <span className="charts-label">{strings[id]()}</span>
             <span className="charts-value">
-              {gone !== undefined && <span className="charts-value-gone">{gone}</span>}
+              {undelivered !== undefined && <span className="charts-value-gone">{undelivered}</span>}
               {value}
-              {isSum && <small> {strings.soFar()}</small>}
+              {isCumulative && <small> {strings.soFar()}</small>}
             </span>
             <span className="charts-top" aria-hidden="true">
-              {tops[id]}
+              {maxLabels[id]}
             </span>
           </li>
         )

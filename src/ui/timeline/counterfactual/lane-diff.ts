@@ -3,63 +3,62 @@ import type { Stop } from '../../../core/engine/scenario.ts'
 import { getRunPairAt } from '../../../view-model/narration/counterfactual/run-pair.ts'
 import { locateStops } from '../../../runtime/player/stops.ts'
 import type { Run } from '../../../runtime/run.ts'
-import type { Break } from '../lanes/violations.ts'
-import { lanesOf, type Lane } from '../lanes/build-lanes.ts'
+import type { ViolationMark } from '../lanes/violation-marks.ts'
+import { buildLanes, type Lane } from '../lanes/build-lanes.ts'
 
-/** The same run without its last act: the lanes that differ from then on. */
-export interface Without {
+/** The lanes that would differ if the user's last edit had not been made. */
+export interface LaneDiff {
   readonly since: Micros
   readonly to: Micros
   readonly lanes: readonly Lane[]
-  readonly breaks: readonly Break[]
-  /** The act was brought forward: there it comes when it did before. */
+  readonly violations: readonly ViolationMark[]
+  /** True if the edit moved an intervention earlier. In the counterfactual run it keeps its original time. */
   readonly isMoved: boolean
-  /** What comes next is what the story still asks. */
-  readonly isAsked: boolean
+  readonly endsAtQuestion: boolean
 }
 
 /**
- * Up to a moment, but never beyond a question of the story that nobody has answered: what happened without the act would give the answer
- * away. Undefined: nobody has acted by then, or nothing differs.
+ * Returns the lanes that differ without the last edit, up to `at`. Stops at the first unanswered question so as not to
+ * reveal its answer. Returns `undefined` if there is no edit or no difference.
  */
-export function withoutAt(run: Run, at: Micros, open: readonly Stop[]): Without | undefined {
-  const twins = getRunPairAt(run, at)
-  if (!twins) return undefined
-  const { timeline } = twins.without
-  const since = msToMicros(twins.edit.intervention.atMs)
+export function getLaneDiff(run: Run, at: Micros, unanswered: readonly Stop[]): LaneDiff | undefined {
+  const pair = getRunPairAt(run, at)
+  if (!pair) return undefined
+  const { timeline } = pair.without
+  const since = msToMicros(pair.edit.intervention.atMs)
   timeline.advanceTo(at)
-  const question = locateStops(open, timeline)[0]?.moment
+  const question = locateStops(unanswered, timeline)[0]?.moment
   const to = Math.min(at, question?.at ?? Infinity)
   if (to <= since) return undefined
-  // What is red in one run only because the other may not say so is no difference.
-  const isVeiled = open.length > 0
-  const here = lanesOf(run, run.timeline.momentAt(to), isVeiled)
-  const there = lanesOf(twins.without, timeline.momentAt(to), isVeiled)
-  const lanes = there.lanes.filter((lane) => {
-    const mine = here.lanes.find(({ node }) => node === lane.node)
-    return mine && storyOf(mine, since) !== storyOf(lane, since)
+  // Hide violations in both runs, or hiding them in only one would count as a difference.
+  const isOutcomeHidden = unanswered.length > 0
+  const actual = buildLanes(run, run.timeline.momentAt(to), isOutcomeHidden)
+  const counterfactual = buildLanes(pair.without, timeline.momentAt(to), isOutcomeHidden)
+  const lanes = counterfactual.lanes.filter((lane) => {
+    const actualLane = actual.lanes.find(({ node }) => node === lane.node)
+    return actualLane && getLaneSignature(actualLane, since) !== getLaneSignature(lane, since)
   })
   if (lanes.length === 0) return undefined
-  const isShown = ({ at: when, node }: Break) => when >= since && lanes.some((lane) => lane.node === node)
+  const isShown = ({ at: markAt, node }: ViolationMark) => markAt >= since && lanes.some((lane) => lane.node === node)
   return {
     since,
     to,
-    lanes: lanes.map((lane) => later(lane, since)),
-    breaks: there.breaks.filter(isShown),
-    isMoved: twins.edit.replaced !== undefined,
-    isAsked: to < at,
+    lanes: lanes.map((lane) => trimLane(lane, since)),
+    violations: counterfactual.violations.filter(isShown),
+    isMoved: pair.edit.replaced !== undefined,
+    endsAtQuestion: to < at,
   }
 }
 
-/** What was what, one after the other; a moment earlier or later makes no other story. */
-function storyOf({ bands, calls }: Lane, since: Micros): string {
+/** Returns the sequence of roles and call results after `since`, ignoring their exact timing. */
+function getLaneSignature({ bands, calls }: Lane, since: Micros): string {
   return [
     ...bands.filter(({ to }) => to > since).map(({ role }) => role),
-    ...calls.filter(({ to, told }) => to > since && told !== 'waits').map(({ op, told }) => `${op} ${told}`),
+    ...calls.filter(({ to, status }) => to > since && status !== 'waits').map(({ op, status }) => `${op} ${status}`),
   ].join()
 }
 
-const later = (lane: Lane, since: Micros): Lane => ({
+const trimLane = (lane: Lane, since: Micros): Lane => ({
   ...lane,
   bands: lane.bands.flatMap((band) => (band.to > since ? [{ ...band, from: Math.max(band.from, since) }] : [])),
   calls: lane.calls.filter(({ to }) => to > since),

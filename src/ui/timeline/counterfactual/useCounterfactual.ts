@@ -4,13 +4,13 @@ import type { Finding } from '../../../view-model/narration/counterfactual/claim
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
-import { isStillSo, watchTwin, type Found } from './watch.ts'
-import type { Without } from './lane-diff.ts'
-import type { Compared } from './worker-api.ts'
+import { isResultFresh, watchCounterfactual, type CounterfactualResult } from './watch-counterfactual.ts'
+import type { LaneDiff } from './lane-diff.ts'
+import type { EditComparison } from './worker-api.ts'
 
-/** One watch for all who look on; it ends with the last of them. */
-class Watch {
-  found: Found | undefined
+/** Shares one `watchCounterfactual` among all subscribers, and stops it when the last one leaves. */
+class CounterfactualStore {
+  result: CounterfactualResult | undefined
   private readonly player: Player
   private readonly listeners = new Set<() => void>()
   private stop: (() => void) | undefined
@@ -21,9 +21,9 @@ class Watch {
 
   readonly subscribe = (listener: () => void): (() => void) => {
     this.listeners.add(listener)
-    this.stop ??= watchTwin(this.player, (found) => {
-      this.found = found
-      for (const each of this.listeners) each()
+    this.stop ??= watchCounterfactual(this.player, (result) => {
+      this.result = result
+      for (const notify of this.listeners) notify()
     })
     return () => {
       this.listeners.delete(listener)
@@ -33,46 +33,46 @@ class Watch {
     }
   }
 
-  readonly latest = (): Found | undefined => this.found
+  readonly getSnapshot = (): CounterfactualResult | undefined => this.result
 }
 
-const NONE: readonly Finding[] = []
+const NO_FINDINGS: readonly Finding[] = []
 
-const watches = new WeakMap<Player, Watch>()
+const stores = new WeakMap<Player, CounterfactualStore>()
 
-function watchOf(player: Player): Watch {
-  const watch = watches.get(player) ?? new Watch(player)
-  watches.set(player, watch)
-  return watch
+function getStore(player: Player): CounterfactualStore {
+  const store = stores.get(player) ?? new CounterfactualStore(player)
+  stores.set(player, store)
+  return store
 }
 
-/** What the last act has changed up to the playhead; null where nobody has acted, or that is not known yet. */
-export function useChange(): Compared | null {
+/** Returns the effect of the last edit up to the playhead, or `null` if there is none or it is pending. */
+export function useLastEditEffect(): EditComparison | null {
   const player = usePlayer()
   const { at, speed } = usePlayerState()
-  const { subscribe, latest } = watchOf(player)
-  const found = useSyncExternalStore(subscribe, latest)
-  return found?.run === player.run() && isStillSo(found, at, speed) ? found.change : null
+  const { subscribe, getSnapshot } = getStore(player)
+  const result = useSyncExternalStore(subscribe, getSnapshot)
+  return result?.run === player.run() && isResultFresh(result, at, speed) ? result.comparison : null
 }
 
-/** What each act up to the playhead has changed by itself; empty where there is one at most, or that is not known yet. */
-export function useEach(): readonly Finding[] {
+/** Returns the separate effect of each edit. Empty while pending or with fewer than two edits. */
+export function useEditEffects(): readonly Finding[] {
   const player = usePlayer()
   const { moment } = usePlayerState()
-  const { subscribe, latest } = watchOf(player)
-  const found = useSyncExternalStore(subscribe, latest)
-  const isNow = found?.run === player.run() && found.moment.at === moment.at && found.moment.step === moment.step
-  return (isNow && found.each) || NONE
+  const { subscribe, getSnapshot } = getStore(player)
+  const result = useSyncExternalStore(subscribe, getSnapshot)
+  const isCurrent = result?.run === player.run() && result.moment.at === moment.at && result.moment.step === moment.step
+  return (isCurrent && result.perEdit) || NO_FINDINGS
 }
 
-const nobodyActs = (): (() => void) => () => undefined
+const noopSubscribe = (): (() => void) => () => undefined
 
-/** The lanes of the same run without its last act, as far as the shown one was shown; undefined where nobody has acted. */
-export function useWithout(run: Run): Without | undefined {
-  const { subscribe, latest } = watchOf(usePlayer())
-  const isActed = getUserEdits(run.plan).length > 0
-  return useSyncExternalStore(isActed ? subscribe : nobodyActs, () => {
-    const found = latest()
-    return found?.run === run ? found.without : undefined
+/** Returns the lanes that would differ without the last edit, or `undefined` if there is no edit. */
+export function useLaneDiff(run: Run): LaneDiff | undefined {
+  const { subscribe, getSnapshot } = getStore(usePlayer())
+  const hasEdits = getUserEdits(run.plan).length > 0
+  return useSyncExternalStore(hasEdits ? subscribe : noopSubscribe, () => {
+    const result = getSnapshot()
+    return result?.run === run ? result.laneDiff : undefined
   })
 }

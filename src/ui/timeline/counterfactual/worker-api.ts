@@ -11,43 +11,40 @@ import {
   getCounterfactualDiff,
   type CounterfactualDiff,
 } from '../../../view-model/narration/counterfactual/diff-results.ts'
-import { withoutAt, type Without } from './lane-diff.ts'
+import { getLaneDiff, type LaneDiff } from './lane-diff.ts'
 import { extendedBudget } from '../../../core/engine/budget.ts'
 
-/** Plays the run that is shown once more, and the same run without the last act, so that the page need not. */
-export const twin = {
+/** Worker API that replays the current run with and without a user edit, off the main thread. */
+export const counterfactualApi = {
   run: undefined as Run | undefined,
 
-  async begin(scenario: Scenario, told: Scenario): Promise<void> {
-    this.run = Run.create(scenario, await loadProtocolFor(scenario), told, extendedBudget)
+  async load(scenario: Scenario, authored: Scenario): Promise<void> {
+    this.run = Run.create(scenario, await loadProtocolFor(scenario), authored, extendedBudget)
   },
 
-  /** Null: nobody has acted by then. */
-  comparedAt(moment: Moment): Compared | null {
-    return this.run ? comparedAt(this.run, moment) : null
+  /** Returns `null` if there is no user edit up to `moment`. */
+  compareAt(moment: Moment): EditComparison | null {
+    return this.run ? compareLastEdit(this.run, moment) : null
   },
 
-  /** What one of the acts up to then has changed by itself. */
-  changeOf(nth: number, moment: Moment): Finding | undefined {
-    const act = this.run && getUserEditsUpTo(this.run.plan, moment.at)[nth]
-    return this.run && act && findEditEffect(getRunPairForEdit(this.run, act), moment)
+  findEffect(index: number, moment: Moment): Finding | undefined {
+    const edit = this.run && getUserEditsUpTo(this.run.plan, moment.at)[index]
+    return this.run && edit && findEditEffect(getRunPairForEdit(this.run, edit), moment)
   },
 
-  withoutAt(at: Micros, open: readonly Stop[]): Without | undefined {
+  getLaneDiff(at: Micros, unanswered: readonly Stop[]): LaneDiff | undefined {
     this.run?.timeline.advanceTo(at)
-    return this.run && withoutAt(this.run, at, open)
+    return this.run && getLaneDiff(this.run, at, unanswered)
   },
 }
 
-/** What the last act has changed: as a sentence, and counted. */
-export interface Compared {
+export interface EditComparison {
   readonly finding: Finding
-  readonly apart: CounterfactualDiff
+  readonly diff: CounterfactualDiff
 }
 
-/** Null: nobody has acted by then. */
-function comparedAt(run: Run, moment: Moment): Compared | null {
+function compareLastEdit(run: Run, moment: Moment): EditComparison | null {
   const finding = findLastEditEffect(run, moment)
-  const apart = getCounterfactualDiff(run, moment)
-  return finding && apart ? { finding, apart } : null
+  const diff = getCounterfactualDiff(run, moment)
+  return finding && diff ? { finding, diff } : null
 }

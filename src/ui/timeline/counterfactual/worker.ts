@@ -1,4 +1,4 @@
 import { expose } from 'comlink'
-import { twin } from './worker-api.ts'
+import { counterfactualApi } from './worker-api.ts'
 
-expose(twin)
+expose(counterfactualApi)

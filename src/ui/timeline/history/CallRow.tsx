@@ -2,63 +2,62 @@ import { memo } from 'react'
 import type { Call } from '../../../core/checkers/history.ts'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { Icon } from '../../components/Icon.tsx'
-import type { drawn, DrawnBar, LateOf } from './chart.ts'
-import { roleOf, type Point } from './points.ts'
-import { spokenText } from './wording.ts'
+import type { layoutBars, PositionedBar, LateResponseLookup } from './history-layout.ts'
+import { getCounterexampleRole, type LinearizationPoint } from './linearization-points.ts'
+import { getCallAriaLabel } from './call-label.ts'
 import { strings } from './strings.ts'
 
 interface CallRowProps {
-  readonly who: string
+  readonly clientName: string
   readonly top: number
-  readonly drawn: ReturnType<typeof drawn>
-  readonly textOf: (call: Call) => string
-  readonly x: (place: number) => number
+  readonly layout: ReturnType<typeof layoutBars>
+  readonly formatCall: (call: Call) => string
+  readonly x: (at: number) => number
   readonly result: LinearizabilityResult | undefined
-  readonly points: ReadonlyMap<string, Point>
-  readonly accused: readonly string[]
-  readonly waiting: readonly string[]
-  readonly lateOf: LateOf | undefined
+  readonly points: ReadonlyMap<string, LinearizationPoint>
+  readonly violating: readonly string[]
+  readonly pending: readonly string[]
+  readonly getLateResponse: LateResponseLookup | undefined
   readonly selected: string | undefined
-  readonly stop: string | undefined
-  readonly timeText: (when: number) => string
+  readonly tabStop: string | undefined
+  readonly formatAt: (at: number) => string
   readonly onPick: (call: Call) => void
 }
 
-/** The calls of one client, and where each seems to happen. */
-export function CallRow({ who, top, drawn: { bars, crowds }, x, ...rest }: CallRowProps) {
-  const { textOf, result, points, accused, waiting, lateOf, selected, stop, timeText, onPick } = rest
+export function CallRow({ clientName, top, layout: { bars, clusters }, x, ...rest }: CallRowProps) {
+  const { formatCall, result, points, violating, pending, getLateResponse, selected, tabStop, formatAt, onPick } = rest
   return (
-    <fieldset aria-label={who} className="contents">
-      {crowds.map((crowd) => (
-        <span key={crowd.x} className="crowd" style={{ left: crowd.x, top, width: crowd.width }} />
+    <fieldset aria-label={clientName} className="contents">
+      {clusters.map((cluster) => (
+        <span key={cluster.x} className="crowd" style={{ left: cluster.x, top, width: cluster.width }} />
       ))}
-      {bars.map(({ bar: { call }, ...place }) => {
-        const role = roleOf(call.id, result)
-        const isAccused = accused.includes(call.id)
-        const isWaiting = waiting.includes(call.id)
-        const text = textOf(call)
-        const late = lateOf?.(call)?.text
+      {bars.map(({ bar: { call }, ...position }) => {
+        const role = getCounterexampleRole(call.id, result)
+        const isInViolation = violating.includes(call.id)
+        const isPending = pending.includes(call.id)
+        const text = formatCall(call)
+        const lateResponse = getLateResponse?.(call)?.text
         return (
           <CallBar
             key={call.id}
             call={call}
             text={text}
-            told={call.outcome !== 'unknown' ? '' : isWaiting ? '…' : (late ?? strings.noAnswer())}
-            name={spokenText(call, {
-              who,
+            statusText={call.outcome !== 'unknown' ? '' : isPending ? '…' : (lateResponse ?? strings.noResponse())}
+            ariaLabel={getCallAriaLabel(call, {
+              clientName,
               text,
-              timeText,
+              formatAt,
               role,
-              isAccused,
-              isWaiting,
-              late,
+              isInViolation,
+              isPending,
+              lateResponse,
               point: points.get(call.id),
             })}
-            {...place}
+            {...position}
             top={top}
-            look={isAccused || role === 'culprit' ? 'broken' : role}
+            variant={isInViolation || role === 'culprit' ? 'broken' : role}
             isSelected={call.id === selected}
-            isStop={call.id === stop}
+            isTabStop={call.id === tabStop}
             onPick={onPick}
           />
         )
@@ -66,7 +65,7 @@ export function CallRow({ who, top, drawn: { bars, crowds }, x, ...rest }: CallR
       {bars.map((bar) => {
         const { id } = bar.bar.call
         const point = points.get(id)
-        return point && <CallPoint key={id} drawn={bar} at={x(point.at)} nth={point.nth} top={top} />
+        return point && <CallPoint key={id} positioned={bar} at={x(point.at)} ordinal={point.ordinal} top={top} />
       })}
     </fieldset>
   )
@@ -75,44 +74,40 @@ export function CallRow({ who, top, drawn: { bars, crowds }, x, ...rest }: CallR
 interface CallBarProps {
   readonly call: Call
   readonly text: string
-  /** Where there is no answer: that it may still come, or that nobody knows. */
-  readonly told: string
-  readonly name: string
-  /** In pixels: the bar's beginning and width, how far its words may reach, and the top of its row. */
+  /** Text shown after the label if the call is pending or timed out; otherwise empty. */
+  readonly statusText: string
+  readonly ariaLabel: string
   readonly x: number
   readonly width: number
-  readonly room: number
+  readonly labelWidth: number
   readonly top: number
-  readonly look: 'plain' | 'part' | 'aside' | 'broken'
+  readonly variant: 'plain' | 'part' | 'aside' | 'broken'
   readonly isSelected: boolean
-  /** The one that Tab reaches. */
-  readonly isStop: boolean
+  readonly isTabStop: boolean
   readonly onPick: (call: Call) => void
 }
 
-/** Too little for a word. */
-const WORDS_PX = 22
-const FINGER_PX = 44
+const MIN_LABEL_PX = 22
+const TOUCH_TARGET_PX = 44
 
-/** One call: its words, and beneath them a bar from its start to its answer. */
 const CallBar = memo(function CallBar(props: CallBarProps) {
-  const { call, text, told, name, x, width, room, top, look, isSelected, isStop, onPick } = props
+  const { call, text, statusText, ariaLabel, x, width, labelWidth, top, variant, isSelected, isTabStop, onPick } = props
   return (
     <button
       type="button"
       data-stop={call.id}
-      aria-label={name}
+      aria-label={ariaLabel}
       aria-pressed={isSelected}
-      tabIndex={isStop ? 0 : -1}
+      tabIndex={isTabStop ? 0 : -1}
       onClick={() => onPick(call)}
-      className={`call call-${call.outcome} call-${look} ${isSelected ? 'call-stands' : ''}`}
-      style={{ left: x, top, width: Math.max(width, Math.min(room, FINGER_PX)) }}
+      className={`call call-${call.outcome} call-${variant} ${isSelected ? 'call-stands' : ''}`}
+      style={{ left: x, top, width: Math.max(width, Math.min(labelWidth, TOUCH_TARGET_PX)) }}
     >
-      {(isSelected || room > WORDS_PX) && (
-        <span className="call-words" style={isSelected ? undefined : { maxWidth: room - 3 }}>
-          {look === 'broken' && <Icon name="octagon" size={13} />}
+      {(isSelected || labelWidth > MIN_LABEL_PX) && (
+        <span className="call-words" style={isSelected ? undefined : { maxWidth: labelWidth - 3 }}>
+          {variant === 'broken' && <Icon name="octagon" size={13} />}
           <span className="call-what">{text}</span>
-          {told && <span className="call-told">{told}</span>}
+          {statusText && <span className="call-told">{statusText}</span>}
         </span>
       )}
       <span className="call-bar" style={{ width }} />
@@ -121,32 +116,29 @@ const CallBar = memo(function CallBar(props: CallBarProps) {
 })
 
 interface CallPointProps {
-  readonly drawn: DrawnBar
-  /** In pixels. */
+  readonly positioned: PositionedBar
   readonly at: number
-  readonly nth: number
+  readonly ordinal: number
   readonly top: number
 }
 
-/** A number needs this much beside its bar, or in one that has no end. */
-const NUMBER_PX = 16
-/** In a narrower bar a dot would be all that is seen. */
-const DOT_PX = 14
+const ORDINAL_WIDTH_PX = 16
+/** Bars narrower than this get a smaller dot, so that it does not hide them. */
+const FULL_DOT_MIN_PX = 14
 
-/** The instant at which a call seems to happen, and its number in the order. */
-function CallPoint({ drawn: { bar, x, width, room }, at, nth, top }: CallPointProps) {
-  // What nobody answered may happen after its client has gone on: beneath the bars that follow.
+function CallPoint({ positioned: { bar, x, width, labelWidth }, at, ordinal, top }: CallPointProps) {
+  // A call with an unknown outcome may take effect after the client's next call has started.
   const isLate = at > x + width
-  const size = isLate ? 'dot-late' : width < DOT_PX ? 'dot-small' : ''
-  const isTorn = bar.call.outcome === 'unknown'
-  const number = !isTorn ? x + width : at - x < NUMBER_PX * 2 ? at : x
-  const numberRoom = x + (isTorn ? width : room) - number
+  const size = isLate ? 'dot-late' : width < FULL_DOT_MIN_PX ? 'dot-small' : ''
+  const isUnknown = bar.call.outcome === 'unknown'
+  const ordinalX = !isUnknown ? x + width : at - x < ORDINAL_WIDTH_PX * 2 ? at : x
+  const ordinalSpace = x + (isUnknown ? width : labelWidth) - ordinalX
   return (
     <>
       <span className={`dot ${size}`} style={{ left: at, top }} />
-      {numberRoom > NUMBER_PX && (
-        <span aria-hidden="true" className="dot-number" style={{ left: number, top }}>
-          {nth}
+      {ordinalSpace > ORDINAL_WIDTH_PX && (
+        <span aria-hidden="true" className="dot-number" style={{ left: ordinalX, top }}>
+          {ordinal}
         </span>
       )}
     </>

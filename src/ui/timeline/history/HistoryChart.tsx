@@ -3,117 +3,133 @@ import type { Call, History } from '../../../core/checkers/history.ts'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useLargeText } from '../../state/useLargeText.ts'
-import { bandLines, headOf, large, usual, type Extent } from '../pane/axis.ts'
-import { Bands } from '../pane/Bands.tsx'
+import {
+  assignFaultLabelLines,
+  getFaultHeaderHeight,
+  LARGE_PANE_SIZES,
+  DEFAULT_PANE_SIZES,
+  type AxisExtent,
+} from '../pane/time-axis.ts'
+import { FaultBands } from '../pane/FaultBands.tsx'
 import { TimePane } from '../pane/TimePane.tsx'
 import { useTimePane } from '../pane/useTimePane.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
 import { CallRow } from './CallRow.tsx'
-import { extentOf, legibleZoom, layRows, rowsOf, startOf, type LateOf } from './chart.ts'
-import { pointsOf } from './points.ts'
+import {
+  getHistoryExtent,
+  getLegibleHistoryZoom,
+  layoutHistoryRows,
+  buildHistoryRows,
+  getCallStart,
+  type LateResponseLookup,
+} from './history-layout.ts'
+import { getLinearizationPoints } from './linearization-points.ts'
 import { formatHistoryOp } from '../../../view-model/scene/format-requests.ts'
 import './calls.css'
 
 interface HistoryChartProps {
   readonly history: History
-  /** The chart's accessible name. */
   readonly label: string
-  /** Points where it holds, the evidence where it does not. */
+  /** The checker's result, drawn as linearization points or as a counterexample. */
   readonly result?: LinearizabilityResult | undefined
-  /** A call's id. */
   readonly selected?: string | undefined
   readonly onSelect: (call: Call) => void
-  /** A call in words; left out: by what it does. */
-  readonly textOf?: (call: Call) => string
-  /** Who asked: processes of one name share a row. */
-  readonly nameOf?: (process: string) => string
-  /** Rows that are there before anyone asks. */
-  readonly names?: readonly string[]
-  /** In the unit of the calls' `when`; of a ruler with ticks that are so far apart. */
-  readonly timeText: (when: number, apart?: number) => string
-  /** From where to where the time goes; left out: from the first call to the last. */
-  readonly axis?: Extent
-  /** It is that of the shown run, which has a playhead. */
-  readonly isPlayed?: boolean
-  /** All of the time at once, however narrow its calls are; it can still be enlarged. */
-  readonly isWhole?: boolean
-  /** Calls that may still be answered. */
-  readonly waiting?: readonly string[]
-  readonly lateOf?: LateOf
-  /** Calls that some other broken promise names. */
-  readonly accused?: readonly string[]
+  readonly formatCall?: (call: Call) => string
+  /** Processes with the same client name share a row. */
+  readonly getClientName?: (process: string) => string
+  /** Clients that get a row even if they have no calls. */
+  readonly clientNames?: readonly string[]
+  readonly formatAt: (at: number, tickInterval?: number) => string
+  /** The time range to show. Defaults to the range of the calls. */
+  readonly axis?: AxisExtent
+  readonly hasPlayhead?: boolean
+  /** Starts zoomed out to the whole range, even if calls are too narrow to read. */
+  readonly fitToWidth?: boolean
+  readonly pending?: readonly string[]
+  readonly getLateResponse?: LateResponseLookup
+  /** Ids of calls involved in a violation of a guarantee other than linearizability. */
+  readonly violating?: readonly string[]
 }
 
-/** In pixels. A row is as high as a finger needs, and a call as wide as it takes to read it. */
-const sizesOf = (isLarge: boolean) => (isLarge ? { ...large, row: 52, call: 130 } : { ...usual, row: 44, call: 84 })
+const getSizes = (isLarge: boolean) =>
+  isLarge
+    ? { ...LARGE_PANE_SIZES, rowHeight: 52, callWidth: 130 }
+    : { ...DEFAULT_PANE_SIZES, rowHeight: 44, callWidth: 84 }
 
-const itself = (process: string) => process
-const nobody: readonly string[] = []
+const identity = (process: string) => process
+const NONE: readonly string[] = []
 
-/** A row per client, a bar per call from its start to its answer, faults as bands across them. */
+/** Draws a history: a row per client, a bar per call from invocation to response, and faults as bands. */
 export function HistoryChart(props: HistoryChartProps) {
-  const { history, label, result, selected, onSelect, timeText, axis, isPlayed = false } = props
+  const { history, label, result, selected, onSelect, formatAt, axis, hasPlayhead = false } = props
   const {
-    textOf = formatHistoryOp,
-    nameOf = itself,
-    names = nobody,
-    accused = nobody,
-    waiting = nobody,
-    lateOf,
+    formatCall = formatHistoryOp,
+    getClientName = identity,
+    clientNames = NONE,
+    violating = NONE,
+    pending = NONE,
+    getLateResponse,
   } = props
-  const sizes = sizesOf(useLargeText())
-  const rows = useMemo(() => rowsOf(history, nameOf, names, lateOf), [history, nameOf, names, lateOf])
-  const extent = useMemo(() => axis ?? extentOf(history), [axis, history])
-  const points = useMemo(() => pointsOf(history, result, extent[1]), [history, result, extent])
+  const sizes = getSizes(useLargeText())
+  const rows = useMemo(
+    () => buildHistoryRows(history, getClientName, clientNames, getLateResponse),
+    [history, getClientName, clientNames, getLateResponse],
+  )
+  const extent = useMemo(() => axis ?? getHistoryExtent(history), [axis, history])
+  const points = useMemo(() => getLinearizationPoints(history, result, extent[1]), [history, result, extent])
 
-  const time = useTimePane(extent, sizes.names, (width) =>
-    props.isWhole ? 1 : legibleZoom(rows, extent, width, sizes.call),
+  const time = useTimePane(extent, sizes.labelWidth, (width) =>
+    props.fitToWidth ? 1 : getLegibleHistoryZoom(rows, extent, width, sizes.callWidth),
   )
   const { origin, scale, width, view, isMeasured } = time
   const { faults } = history
-  const lines = bandLines(faults, scale, sizes.letter)
-  // In a run a fault may come at any time; the stage above should not move then.
-  const { topOf, height, drawnIn } = layRows(rows, headOf(lines, sizes, isPlayed ? 1 : 0), sizes)
-  const x = (place: number) => (place - origin) * scale
+  const labelLines = assignFaultLabelLines(faults, scale, sizes.charWidth)
+  // Reserve one label line during a run, so that the stage does not shift when the first fault appears.
+  const { topOf, height, getVisibleRows } = layoutHistoryRows(
+    rows,
+    getFaultHeaderHeight(labelLines, sizes, hasPlayhead ? 1 : 0),
+    sizes,
+  )
+  const x = (at: number) => (at - origin) * scale
 
-  const bring = (id: string | undefined) => {
-    const call = history.calls.find((each) => each.id === id)
+  const revealCall = (id: string | undefined) => {
+    const call = history.calls.find((candidate) => candidate.id === id)
     if (!call) return
-    time.bring(startOf(call))
-    const top = topOf(rows.findIndex(({ name }) => name === nameOf(call.process)))
-    const seen = time.scrolled()
-    const isInView = top >= seen.top && top + sizes.row <= seen.top + view.height - sizes.axis
-    if (!isInView) time.scrollTo({ top: Math.max(0, top - sizes.lane) })
+    time.reveal(getCallStart(call))
+    const top = topOf(rows.findIndex(({ name }) => name === getClientName(call.process)))
+    const scroll = time.scrollOffset()
+    const isInView = top >= scroll.top && top + sizes.rowHeight <= scroll.top + view.height - sizes.axisHeight
+    if (!isInView) time.scrollTo({ top: Math.max(0, top - sizes.bandHeight) })
   }
   const culprit = result?.holds === false ? result.culprit : undefined
-  const bringWhatMatters = useStableCallback((wanted: string | undefined) => bring(wanted ?? culprit ?? accused[0]))
-  // What is found while a run plays does not take the playhead out of sight.
-  const found = isPlayed ? undefined : culprit
+  const revealRelevantCall = useStableCallback((id: string | undefined) => revealCall(id ?? culprit ?? violating[0]))
+  // Do not scroll away from the playhead when a violation is found during playback.
+  const autoReveal = hasPlayhead ? undefined : culprit
   useEffect(() => {
-    if (isMeasured) bringWhatMatters(selected ?? found)
-  }, [isMeasured, selected, found, bringWhatMatters])
+    if (isMeasured) revealRelevantCall(selected ?? autoReveal)
+  }, [isMeasured, selected, autoReveal, revealRelevantCall])
 
-  const { box, active, activate, onKeyDown } = useRovingFocus<HTMLDivElement>(
+  const { containerRef, active, activate, onKeyDown } = useRovingFocus<HTMLDivElement>(
     () => rows.map(({ bars }) => bars.map(({ call, from }) => ({ id: call.id, at: from }))),
-    ({ id }) => bring(id),
+    ({ id }) => revealCall(id),
   )
   const onPick = useStableCallback((call: Call) => {
     activate(call.id)
     onSelect(call)
   })
 
-  const notable = new Set([...accused, culprit, ...(result?.holds === false ? result.part : [])])
-  const calls = drawnIn(view, time, (id) => id === active || id === selected || notable.has(id))
-  const shown = calls.flatMap(({ drawn: { bars } }) => bars.map(({ bar }) => bar.call.id))
-  const stop = [active, selected].find((id) => id !== undefined && shown.includes(id)) ?? shown[0]
+  const notable = new Set([...violating, culprit, ...(result?.holds === false ? result.part : [])])
+  const visibleRows = getVisibleRows(view, time, (id) => id === active || id === selected || notable.has(id))
+  const visibleIds = visibleRows.flatMap(({ layout: { bars } }) => bars.map(({ bar }) => bar.call.id))
+  const tabStop = [active, selected].find((id) => id !== undefined && visibleIds.includes(id)) ?? visibleIds[0]
 
   return (
     <TimePane
-      {...{ time, label, sizes, height, isPlayed, timeText }}
-      style={{ '--row': `${sizes.row}px` } as CSSProperties}
-      names={
+      {...{ time, label, sizes, height, hasPlayhead, formatAt }}
+      style={{ '--row': `${sizes.rowHeight}px` } as CSSProperties}
+      rowLabels={
         <div className="chart-names" aria-hidden="true" style={{ height }}>
-          {calls.map(({ name, top }) => (
+          {visibleRows.map(({ name, top }) => (
             <span key={name} style={{ top }}>
               {name}
             </span>
@@ -121,16 +137,28 @@ export function HistoryChart(props: HistoryChartProps) {
         </div>
       }
     >
-      <Bands lanePx={sizes.lane} {...{ faults, lines, x, width, timeText }} />
-      {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- arrows lead from one of its buttons to the next */}
-      <div ref={box} className="contents" onKeyDown={onKeyDown}>
-        {calls.map(({ name, top, drawn }) => (
+      <FaultBands lineHeight={sizes.bandHeight} {...{ faults, labelLines, x, width, formatAt }} />
+      {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the container handles arrow keys for its buttons */}
+      <div ref={containerRef} className="contents" onKeyDown={onKeyDown}>
+        {visibleRows.map(({ name, top, layout }) => (
           <CallRow
             key={name}
-            who={name}
+            clientName={name}
             top={top}
-            drawn={drawn}
-            {...{ textOf, x, result, points, accused, waiting, lateOf, selected, stop, timeText, onPick }}
+            layout={layout}
+            {...{
+              formatCall,
+              x,
+              result,
+              points,
+              violating,
+              pending,
+              getLateResponse,
+              selected,
+              tabStop,
+              formatAt,
+              onPick,
+            }}
           />
         ))}
       </div>

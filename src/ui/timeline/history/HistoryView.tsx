@@ -6,7 +6,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { getNodeName, formatTime } from '../../../view-model/scene/display-names.ts'
 import { formatLateResponse, formatOperationRecord } from '../../../view-model/scene/format-requests.ts'
 import { linearizationAt } from '../../../runtime/verdicts.ts'
-import { frontierOf } from '../frontier.ts'
+import { getPlaybackFrontier } from '../playback-frontier.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import { showOperation } from '../../state/inspector-actions.ts'
@@ -15,79 +15,78 @@ import { getFaultBands } from '../../../view-model/scene/fault-intervals.ts'
 import { HistoryChart } from './HistoryChart.tsx'
 import { strings } from './strings.ts'
 
-/** What the clients of the shown run did, as far as it was shown. */
-export function HistoryView({ isWhole }: { isWhole: boolean }) {
+export function HistoryView({ fitToWidth }: { fitToWidth: boolean }) {
   const player = usePlayer()
   const run = player.run()
   const { plan } = run
-  const seen = usePlayerSelector(seenOf)
+  const summary = usePlayerSelector(summarizeHistory)
   const { history, result } = useMemo(() => {
-    const frontier = frontierOf(player)
-    const { history: judged, result: found } = linearizationAt(run, frontier)
-    // Nobody judges a page that came, and people look for it all the same.
-    const calls = recordsToCalls(operationsOf(player), plan.protocol)
-    return { history: { ...judged, calls, faults: getFaultBands(run, frontier) }, result: found }
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- only what has changed since makes another history
-  }, [player, run, seen.calls, seen.answers, seen.faults])
+    const frontier = getPlaybackFrontier(player)
+    const { history: checked, result: checkResult } = linearizationAt(run, frontier)
+    // Show all calls, including those that the checker ignores.
+    const calls = recordsToCalls(getOperations(player), plan.protocol)
+    return { history: { ...checked, calls, faults: getFaultBands(run, frontier) }, result: checkResult }
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the counts in `summary` change whenever the history does
+  }, [player, run, summary.calls, summary.responses, summary.faults])
 
-  const { textOf, lateOf } = useMemo(() => {
-    const records = new Map(operationsOf(player).map((record) => [record.op.id, record]))
+  const { formatCall, getLateResponse } = useMemo(() => {
+    const records = new Map(getOperations(player).map((record) => [record.op.id, record]))
     return {
-      textOf: ({ id }: Call) => {
+      formatCall: ({ id }: Call) => {
         const record = records.get(id)
         return record ? formatOperationRecord(record, plan) : id
       },
-      lateOf: ({ id }: Call) => {
+      getLateResponse: ({ id }: Call) => {
         const record = records.get(id)
         return record?.late && { at: record.late.at, text: formatLateResponse(record, record.late.at, plan) }
       },
     }
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- only what has changed since makes other words
-  }, [player, plan, seen.calls, seen.answers])
-  const nameOfClient = useCallback((process: string) => getNodeName(plan, sessionOf({ process })), [plan])
-  const names = useMemo(() => plan.nodes.filter(({ client }) => client).map(({ name }) => name), [plan])
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the counts in `summary` change whenever the records do
+  }, [player, plan, summary.calls, summary.responses])
+  const getClientName = useCallback((process: string) => getNodeName(plan, sessionOf({ process })), [plan])
+  const clientNames = useMemo(() => plan.nodes.filter(({ client }) => client).map(({ name }) => name), [plan])
   const axis = useMemo(() => [0, plan.endsAt] as const, [plan])
   const selected = useUi(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
   const onSelect = ({ id }: Call) => {
-    const record = operationsOf(player).find(({ op }) => op.id === id)
+    const record = getOperations(player).find(({ op }) => op.id === id)
     if (record) showOperation(player, record)
   }
   return (
     <HistoryChart
       history={history}
-      label={strings.historyOf()}
-      textOf={textOf}
-      lateOf={lateOf}
+      label={strings.chartLabel()}
+      formatCall={formatCall}
+      getLateResponse={getLateResponse}
       result={result}
       selected={selected}
       onSelect={onSelect}
-      nameOf={nameOfClient}
-      names={names}
-      timeText={(at, apart) => formatTime(at, plan, apart)}
+      getClientName={getClientName}
+      clientNames={clientNames}
+      formatAt={(at, tickInterval) => formatTime(at, plan, tickInterval)}
       axis={axis}
-      isPlayed
-      isWhole={isWhole}
-      accused={seen.accused}
-      waiting={seen.waiting}
+      hasPlayhead
+      fitToWidth={fitToWidth}
+      violating={summary.violating}
+      pending={summary.pending}
     />
   )
 }
 
-const operationsOf = (player: Player) => player.run().timeline.worldAt(frontierOf(player)).operations
+const getOperations = (player: Player) => player.run().timeline.worldAt(getPlaybackFrontier(player)).operations
 
-/** What makes a history another one: calls, answers, faults, and what broke. */
-function seenOf(player: Player) {
+/** Returns a cheap summary that changes whenever the history does. */
+function summarizeHistory(player: Player) {
   const run = player.run()
-  const frontier = frontierOf(player)
-  const operations = operationsOf(player)
-  const waiting = operations.filter(({ outcome }) => outcome === 'open').map(({ op }) => op.id)
-  const { violated: broken } = getRunStatus(run, frontier)
+  const frontier = getPlaybackFrontier(player)
+  const operations = getOperations(player)
+  const pending = operations.filter(({ outcome }) => outcome === 'open').map(({ op }) => op.id)
+  const { violated } = getRunStatus(run, frontier)
   return {
     calls: operations.length,
-    answers: operations.filter(({ late }) => late).length + operations.length - waiting.length,
-    // One that ends as another begins is news twice.
-    faults: getFaultBands(run, frontier).reduce((news, { to }) => news + (to === Infinity ? 1 : 2), 0),
-    waiting,
-    accused: broken.flatMap(({ check, evidence }) => (check === 'linearizable' ? [] : (evidence.operations ?? []))),
+    responses: operations.filter(({ late }) => late).length + operations.length - pending.length,
+    // Count starts and ends, so that the total changes when one fault ends as another begins.
+    faults: getFaultBands(run, frontier).reduce((count, { to }) => count + (to === Infinity ? 1 : 2), 0),
+    pending,
+    violating: violated.flatMap(({ check, evidence }) => (check === 'linearizable' ? [] : (evidence.operations ?? []))),
   }
 }

@@ -1,41 +1,41 @@
 import { memo } from 'react'
 import type { Lane } from './build-lanes.ts'
-import { ticksPath, waitsPath } from './paths.ts'
-import type { Sizes } from './geometry.ts'
+import { responseTicksPath, waitLinesPath } from './lane-paths.ts'
+import type { LaneSizes } from './lane-layout.ts'
 
 interface LaneBandsProps {
   readonly lane: Lane
   readonly x: (at: number) => number
   readonly y: number
-  readonly sizes: Sizes
+  readonly sizes: LaneSizes
 }
 
-/** A server as a band of what it is; a client as a tick for each answer, and a line while it waits for one. */
+/** Draws one lane: role bands for a server, or response ticks and wait lines for a client. */
 export const LaneBands = memo(function LaneBands({ lane, x, y, sizes }: LaneBandsProps) {
   const { isClient, bands, calls } = lane
-  if (!isClient) return <Bands {...{ bands, x, y }} high={sizes.band} look="lane" />
+  if (!isClient) return <RoleBands {...{ bands, x, y }} height={sizes.bandHeight} variant="lane" />
   return (
     <>
       <path className="lane-client" d={`M0 ${y}H${x(Infinity)}`} />
-      <path className="lane-waits" d={waitsPath(calls, x, y)} />
-      <Answers {...{ calls, x, y }} half={sizes.tick} />
+      <path className="lane-waits" d={waitLinesPath(calls, x, y)} />
+      <ResponseTicks {...{ calls, x, y }} halfHeight={sizes.tickHalfHeight} />
     </>
   )
 })
 
-interface Placed {
+interface LanePosition {
   readonly x: (at: number) => number
   readonly y: number
 }
 
-interface BandsProps extends Placed {
+interface RoleBandsProps extends LanePosition {
   readonly bands: Lane['bands']
-  readonly high: number
-  readonly look: 'lane' | 'hollow'
+  readonly height: number
+  readonly variant: 'lane' | 'hollow'
 }
 
-/** Keeps one sub-pixel band per role and pixel. A long run can have tens of thousands, and laying them out takes seconds. */
-function dropHiddenBands(bands: BandsProps['bands'], x: Placed['x']): BandsProps['bands'] {
+/** Keeps one sub-pixel band per role and pixel. Laying out tens of thousands of bands would take seconds. */
+function dropHiddenBands(bands: RoleBandsProps['bands'], x: LanePosition['x']): RoleBandsProps['bands'] {
   const lastPixelByRole = new Map<string, number>()
   return bands.filter(({ from, to, role }) => {
     const pixel = Math.floor(x(from))
@@ -45,31 +45,33 @@ function dropHiddenBands(bands: BandsProps['bands'], x: Placed['x']): BandsProps
   })
 }
 
-export const Bands = ({ bands, x, y, high, look }: BandsProps) =>
+export const RoleBands = ({ bands, x, y, height, variant }: RoleBandsProps) =>
   dropHiddenBands(bands, x).map(({ from, to, role }) => {
     const width = Math.max(1, x(to) - x(from))
     return (
       <rect
         key={from}
-        className={`${look}-${role}`}
+        className={`${variant}-${role}`}
         x={x(from)}
-        y={y - high / 2}
+        y={y - height / 2}
         width={width}
-        height={high}
-        rx={Math.min(high, width) / 2}
+        height={height}
+        rx={Math.min(height, width) / 2}
       />
     )
   })
 
-interface AnswersProps extends Placed {
+interface ResponseTicksProps extends LanePosition {
   readonly calls: Lane['calls']
-  readonly half: number
+  readonly halfHeight: number
   readonly className?: string
 }
 
-/** By what became of them; what is bad lies on top. */
-export const Answers = ({ calls, x, y, half, className = '' }: AnswersProps) =>
-  (['none', 'ok', 'bad'] as const).map((told) => {
-    const alike = calls.filter((call) => call.told === told)
-    return <path key={told} className={`lane-${told} ${className}`} d={ticksPath(alike, x, y, half)} />
+/** Draws one path of ticks per call status, with `bad` on top. */
+export const ResponseTicks = ({ calls, x, y, halfHeight, className = '' }: ResponseTicksProps) =>
+  (['none', 'ok', 'bad'] as const).map((status) => {
+    const matching = calls.filter((call) => call.status === status)
+    return (
+      <path key={status} className={`lane-${status} ${className}`} d={responseTicksPath(matching, x, y, halfHeight)} />
+    )
   })

@@ -15,88 +15,88 @@ import {
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import type { HiddenNodes } from '../../../runtime/player/spoilers.ts'
-import { breaksOf, type Break } from './violations.ts'
-import { callsOf, type Call } from './calls.ts'
-import { bandsOf, type Band } from './bands.ts'
+import { getViolationMarks, type ViolationMark } from './violation-marks.ts'
+import { getLaneCalls, type LaneCall } from './lane-calls.ts'
+import { getRoleBands, type RoleBand } from './role-bands.ts'
 
-/** The time of one client or server. */
+/** One row of the timeline, for a client or a server. */
 export interface Lane {
   readonly node: NodeId
-  /** One, unless there are so many that equal ones share a lane. */
+  /** The nodes in this lane. More than one if similar nodes were grouped to save space. */
   readonly nodes: readonly NodeId[]
   readonly name: string
   readonly isClient: boolean
-  /** Of a server. */
-  readonly bands: readonly Band[]
-  /** Of a client. */
-  readonly calls: readonly Call[]
+  readonly bands: readonly RoleBand[]
+  readonly calls: readonly LaneCall[]
 }
 
-/** A run as its lanes, as far as it was shown: nothing of it is from later. */
-export interface RunInLanes {
+export interface LanesModel {
   readonly lanes: readonly Lane[]
-  readonly cracks: readonly PartitionInterval[]
-  readonly deeds: readonly Deed[]
-  readonly breaks: readonly Break[]
+  readonly partitions: readonly PartitionInterval[]
+  readonly interventions: readonly InterventionMark[]
+  readonly violations: readonly ViolationMark[]
 }
 
-/** Something that was done to the run: by its script, or by whoever watches. */
-interface Deed {
+interface InterventionMark {
   readonly at: Micros
-  readonly line: Intervention
-  readonly isOwn: boolean
-  /** Where it shows; empty: it concerns all. */
+  readonly intervention: Intervention
+  readonly isUserEdit: boolean
+  /** The affected nodes; empty if all are affected. */
   readonly nodes: readonly NodeId[]
 }
 
-/** Of the script's own lines these break nothing, or the cracks say it. */
-const quiet: ReadonlySet<InterventionKind> = new Set([
+/** Scripted interventions that get no marker, because they are not faults or are drawn as cracks. */
+const unmarkedKinds: ReadonlySet<InterventionKind> = new Set([
   ...(['op', 'timeout', 'set', 'add', 'release', 'hold'] as const),
   ...(['partition', 'cut', 'heal'] as const),
 ])
 
-function deedsIn({ plan, trace }: Timeline, count: number): readonly Deed[] {
-  const own = new Set(getUserEdits(plan).flatMap(getEditInterventions))
-  const lasting = getFaultIntervals({ plan, trace }, count)
-  return getFaultEvents(trace, count).flatMap((event): readonly Deed[] => {
+function getInterventionMarks({ plan, trace }: Timeline, count: number): readonly InterventionMark[] {
+  const userEdits = new Set(getUserEdits(plan).flatMap(getEditInterventions))
+  const faults = getFaultIntervals({ plan, trace }, count)
+  return getFaultEvents(trace, count).flatMap((event): readonly InterventionMark[] => {
     if (event.kind !== 'script' || !event.applied) return []
     const { at, nodes } = event
-    const line = plan.script[event.line]
-    if (!line) return []
-    const isOwn = own.has(line)
-    const isVain = isFaultMasked(line.do, getInactiveStateAt(lasting, nodes[0], event.id))
-    return isOwn || !(isVain || quiet.has(line.do)) ? [{ at, line, isOwn, nodes }] : []
+    const intervention = plan.script[event.line]
+    if (!intervention) return []
+    const isUserEdit = userEdits.has(intervention)
+    const isMasked = isFaultMasked(intervention.do, getInactiveStateAt(faults, nodes[0], event.id))
+    return isUserEdit || !(isMasked || unmarkedKinds.has(intervention.do))
+      ? [{ at, intervention, isUserEdit, nodes }]
+      : []
   })
 }
 
-/** `isVeiled`: nothing is red yet. `hidden`: of whom nothing is told yet, since when. */
-export function lanesOf(run: Run, moment: Moment, isVeiled: boolean, hidden?: HiddenNodes): RunInLanes {
+/** Builds the lanes up to `moment`. `isOutcomeHidden` omits violations; `hidden` omits some nodes' events. */
+export function buildLanes(run: Run, moment: Moment, isOutcomeHidden: boolean, hidden?: HiddenNodes): LanesModel {
   const { timeline, plan } = run
   const count = timeline.traceCount(moment)
-  const bands = bandsOf(getRoleChanges(timeline, moment), plan.protocol)
+  const bands = getRoleBands(getRoleChanges(timeline, moment), plan.protocol)
   const world = timeline.worldAt(moment)
-  const fates = run.writeStatusesAt(moment)
-  const broken = isVeiled ? [] : getRunStatus(run, moment).violated
-  const calls = callsOf(plan, world, { fates, broken, isVeiled })
+  const writeStatuses = run.writeStatusesAt(moment)
+  const violated = isOutcomeHidden ? [] : getRunStatus(run, moment).violated
+  const calls = getLaneCalls(plan, world, { writeStatuses, violated, isOutcomeHidden })
   const lanes = world.nodes
     .map(({ state: { id }, client }): Lane => {
-      const known = bands.get(id) ?? []
-      const shown = hidden?.nodes.has(id) ? bandsUntil(hidden.since, known) : known
-      const own = client ? { bands: [], calls: calls.get(id) ?? [] } : { bands: shown, calls: [] }
-      return { node: id, nodes: [id], name: getNodeName(plan, id), isClient: client, ...own }
+      const allBands = bands.get(id) ?? []
+      const visibleBands = hidden?.nodes.has(id) ? truncateBands(hidden.since, allBands) : allBands
+      const content = client ? { bands: [], calls: calls.get(id) ?? [] } : { bands: visibleBands, calls: [] }
+      return { node: id, nodes: [id], name: getNodeName(plan, id), isClient: client, ...content }
     })
     .toSorted((a, b) => Number(b.isClient) - Number(a.isClient))
-  const isTold = (at: number, nodes: readonly NodeId[]) =>
+  const isVisible = (at: number, nodes: readonly NodeId[]) =>
     !hidden || at < hidden.since || !nodes.some((id) => hidden.nodes.has(id))
   return {
     lanes,
-    cracks: getPartitionIntervals(getFaultIntervals(timeline, count)).filter(({ from, sides }) =>
-      isTold(from, sides.flat()),
+    partitions: getPartitionIntervals(getFaultIntervals(timeline, count)).filter(({ from, sides }) =>
+      isVisible(from, sides.flat()),
     ),
-    deeds: deedsIn(timeline, count).filter(({ at, nodes }) => isTold(at, nodes)),
-    breaks: isVeiled ? [] : breaksOf({ broken, trace: timeline.trace, world, fates, bands }),
+    interventions: getInterventionMarks(timeline, count).filter(({ at, nodes }) => isVisible(at, nodes)),
+    violations: isOutcomeHidden
+      ? []
+      : getViolationMarks({ violated, trace: timeline.trace, world, writeStatuses, bands }),
   }
 }
 
-const bandsUntil = (end: number, bands: readonly Band[]): readonly Band[] =>
+const truncateBands = (end: number, bands: readonly RoleBand[]): readonly RoleBand[] =>
   bands.flatMap((band) => (band.from < end ? { ...band, to: Math.min(band.to, end) } : []))

@@ -7,34 +7,35 @@ import { DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.
 import { getLaneStateAt, getLaneSpans } from '../../../view-model/scene/spacetime/lane-spans.ts'
 import { getLeadershipsUpTo } from '../../../view-model/narration/counterfactual/observable-state.ts'
 import { Run } from '../../../runtime/run.ts'
-import { lanesOf } from './build-lanes.ts'
+import { buildLanes } from './build-lanes.ts'
 
 const protocols = await Promise.all(protocolIds.map(loadProtocol))
 
-test('stage, lanes, diagram and sentences name the same leaders at every moment, whatever breaks', () => {
+test('stage, lanes, diagram and narration agree on the leaders under random faults', () => {
   fc.assert(
     fc.property(fc.constantFrom(...protocols), fc.nat(1e6), (protocol, seed) => {
       const run = Run.create(createRandomScenario(protocol, seed), protocol)
       const { timeline, plan } = run
-      // Looked at as each fault happens: a moment by chance seldom finds a leader that is paused.
+      // Check at each fault, because a random moment would rarely catch a paused leader.
       for (const { atMs } of plan.script) {
         const at = msToMicros(atMs)
         timeline.advanceTo(at)
         const moment = timeline.momentAt(at)
         const servers = timeline.worldAt(moment).nodes.filter(({ client }) => !client)
-        const leaders = servers.flatMap(({ state: now }) =>
-          now.up === 'up' && protocol.view(now).kind === 'leader' ? [now.id] : [],
+        const leaders = servers.flatMap(({ state }) =>
+          state.up === 'up' && protocol.view(state).kind === 'leader' ? [state.id] : [],
         )
-        const { lanes } = lanesOf(run, moment, true)
+        const { lanes } = buildLanes(run, moment, true)
         expect(lanes.flatMap(({ node, bands }) => (bands.at(-1)?.role === 'leads' ? [node] : []))).toEqual(leaders)
-        const chronicle = new DiagramModel(timeline)
-        while (!chronicle.advance(moment));
-        const spans = getLaneSpans(chronicle.roleChanges)
-        const looks = servers.flatMap(({ state: { id } }) => ({ id, ...getLaneStateAt(spans.get(id), at) }))
-        expect(looks.flatMap(({ id, up, kind }) => (up === 'up' && kind === 'leader' ? [id] : []))).toEqual(leaders)
-        // Of those who were appointed nobody says that they lead.
-        const said = protocol.leaderTitle === null ? leaders : (getLeadershipsUpTo(run, moment).at(-1)?.leaders ?? [])
-        expect(said).toEqual(leaders)
+        const model = new DiagramModel(timeline)
+        while (!model.advance(moment));
+        const spans = getLaneSpans(model.roleChanges)
+        const states = servers.flatMap(({ state: { id } }) => ({ id, ...getLaneStateAt(spans.get(id), at) }))
+        expect(states.flatMap(({ id, up, kind }) => (up === 'up' && kind === 'leader' ? [id] : []))).toEqual(leaders)
+        // The narration does not report leaders in protocols without elections.
+        const narrated =
+          protocol.leaderTitle === null ? leaders : (getLeadershipsUpTo(run, moment).at(-1)?.leaders ?? [])
+        expect(narrated).toEqual(leaders)
       }
     }),
     { numRuns: 20 },

@@ -8,7 +8,7 @@ export const strings = defineStrings('lanes', {
   others: { one: '{count} other', other: '{count} others' },
 
   without: 'without that: {what}',
-  asked: '?',
+  hiddenRole: '?',
   unmoved: 'before your change: {what}',
   leads: 'leads',
   stands: 'tries to be elected',

@@ -1,60 +1,56 @@
 import { useEffect, useRef, type CSSProperties, type ReactNode } from 'react'
 import { Button } from '../../components/Button.tsx'
-import { frontierOf } from '../frontier.ts'
+import { getPlaybackFrontier } from '../playback-frontier.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
-import { tickEvery, ticks, type Sizes } from './axis.ts'
-import { useZoomAndPick, type Pointing } from './useZoomAndPick.ts'
-import type { Time } from './useTimePane.ts'
+import { getTickInterval, getAxisTicks, type PaneSizes } from './time-axis.ts'
+import { usePaneGestures, type PickHandlers } from './usePaneGestures.ts'
+import type { TimePaneState } from './useTimePane.ts'
 import { strings } from './strings.ts'
 import './pane.css'
 
-interface TimePaneProps<Thing> {
-  readonly time: Time
+interface TimePaneProps<Item> {
+  readonly time: TimePaneState
   readonly label: string
-  readonly sizes: Pick<Sizes, 'names' | 'axis'>
-  /** Of all that is in it, in pixels, with the ruler. */
+  readonly sizes: Pick<PaneSizes, 'labelWidth' | 'axisHeight'>
+  /** Content height in pixels, including the axis. */
   readonly height: number
-  /** `apart`: from one tick to the next. */
-  readonly timeText: (at: number, apart: number) => string
-  /** The time is that of the shown run, which has a playhead. */
-  readonly isPlayed: boolean
-  readonly pointing?: Pointing<Thing>
-  /** When what is selected happened: it is brought into view. */
+  readonly formatAt: (at: number, tickInterval: number) => string
+  readonly hasPlayhead: boolean
+  readonly picking?: PickHandlers<Item>
+  /** Time of the selected item, which is scrolled into view. */
   readonly selectedAt?: number | undefined
-  /** Of what is drawn over the time. */
   readonly className?: string
-  /** At the left edge. */
-  readonly names: ReactNode
+  readonly rowLabels: ReactNode
   readonly style?: CSSProperties
   readonly children: ReactNode
 }
 
-/** Names at the left edge, a ruler along the bottom, the playhead, and between them whatever is drawn over the time. */
-export function TimePane<Thing>(props: TimePaneProps<Thing>) {
-  const { time, label, sizes, height, timeText, selectedAt, isPlayed, names, children, className = '' } = props
-  const { pane, origin, scale, width, isMeasured, zoom, zoomBy, bring, follow } = time
+/** A scrollable, zoomable pane with row labels on the left, a time axis at the bottom, and a playhead. */
+export function TimePane<Item>(props: TimePaneProps<Item>) {
+  const { time, label, sizes, height, formatAt, selectedAt, hasPlayhead, rowLabels, children, className = '' } = props
+  const { pane, origin, scale, width, isMeasured, zoom, zoomBy, reveal, follow } = time
   useEffect(() => {
-    if (selectedAt !== undefined && isMeasured) bring(selectedAt)
-  }, [selectedAt, isMeasured, bring])
-  const { isScrubbing, ...pointing } = useZoomAndPick(time, props.pointing)
+    if (selectedAt !== undefined && isMeasured) reveal(selectedAt)
+  }, [selectedAt, isMeasured, reveal])
+  const { isScrubbing, ...pointerHandlers } = usePaneGestures(time, props.picking)
   return (
-    // Time goes from left to right.
+    // Time runs left to right in every locale.
     <div
       className="chart"
       dir="ltr"
-      style={{ '--names': `${sizes.names}px`, '--axis': `${sizes.axis}px`, ...props.style } as CSSProperties}
+      style={{ '--names': `${sizes.labelWidth}px`, '--axis': `${sizes.axisHeight}px`, ...props.style } as CSSProperties}
     >
-      <fieldset ref={pane} aria-label={label} className="chart-pane" onScroll={time.look}>
-        {names}
-        <div className={`chart-lane ${className}`} style={{ width, height }} {...pointing}>
+      <fieldset ref={pane} aria-label={label} className="chart-pane" onScroll={time.syncScroll}>
+        {rowLabels}
+        <div className={`chart-lane ${className}`} style={{ width, height }} {...pointerHandlers}>
           {children}
-          {isPlayed && isMeasured && (
+          {hasPlayhead && isMeasured && (
             <Playhead scale={scale} onMove={(from, to) => !isScrubbing() && follow(from, to)} />
           )}
           <div className="chart-axis" aria-hidden="true">
-            {ticks(time).map((at) => (
+            {getAxisTicks(time).map((at) => (
               <span key={at} style={{ left: (at - origin) * scale }}>
-                {timeText(at, tickEvery(scale))}
+                {formatAt(at, getTickInterval(scale))}
               </span>
             ))}
           </div>
@@ -73,31 +69,31 @@ export function TimePane<Thing>(props: TimePaneProps<Thing>) {
 }
 
 interface PlayheadProps {
-  /** Pixels for one microsecond. */
+  /** Pixels per microsecond. */
   readonly scale: number
-  /** It has moved, in pixels; `from` is missing where it is the scale that has changed. */
+  /** Receives positions in pixels. `from` is undefined after a change of scale. */
   readonly onMove: (from: number | undefined, to: number) => void
 }
 
 /**
- * What nobody has seen yet is covered; the edge of the cover is the line for now, unless the playhead was put back before it. Each
- * is a layer of its own, and moves by whole pixels only: few frames have anything to do.
+ * Covers the part of the run that has not been played. The cover's edge serves as the playhead; after a rewind a
+ * separate line does. Each is its own layer and moves by whole pixels, so most frames do no work.
  */
 function Playhead({ scale, onMove }: PlayheadProps) {
   const line = useRef<HTMLSpanElement>(null)
   const cover = useRef<HTMLSpanElement>(null)
-  const last = useRef<{ readonly scale: number; readonly now: number; readonly known: number }>(undefined)
+  const last = useRef<{ readonly scale: number; readonly playheadX: number; readonly frontierX: number }>(undefined)
   usePlayheadEffect((player) => {
     const { at } = player.getState()
-    const now = Math.round(at * scale)
-    const known = Math.round(Math.max(at, frontierOf(player).at) * scale)
-    const before = last.current?.scale === scale ? last.current : undefined
-    last.current = { scale, now, known }
-    if (known !== before?.known) move(cover.current, known)
-    const isBack = now < known
-    if (isBack) move(line.current, now)
-    if (line.current && line.current.hidden === isBack) line.current.hidden = !isBack
-    if (now !== before?.now) onMove(before?.now, now)
+    const playheadX = Math.round(at * scale)
+    const frontierX = Math.round(Math.max(at, getPlaybackFrontier(player).at) * scale)
+    const previous = last.current?.scale === scale ? last.current : undefined
+    last.current = { scale, playheadX, frontierX }
+    if (frontierX !== previous?.frontierX) translateX(cover.current, frontierX)
+    const isRewound = playheadX < frontierX
+    if (isRewound) translateX(line.current, playheadX)
+    if (line.current && line.current.hidden === isRewound) line.current.hidden = !isRewound
+    if (playheadX !== previous?.playheadX) onMove(previous?.playheadX, playheadX)
   })
   return (
     <>
@@ -107,6 +103,6 @@ function Playhead({ scale, onMove }: PlayheadProps) {
   )
 }
 
-function move(element: HTMLElement | null, to: number): void {
+function translateX(element: HTMLElement | null, to: number): void {
   if (element) element.style.transform = `translateX(${to}px)`
 }

@@ -4,6 +4,6 @@ export const strings = defineStrings('timePane', {
   faults: 'Faults',
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
-  from: 'from {time} on',
-  fromTo: '{from} to {to}',
+  openInterval: 'from {time} on',
+  interval: '{from} to {to}',
 })

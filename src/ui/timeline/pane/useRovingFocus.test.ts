@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { neighbour } from './useRovingFocus.ts'
+import { findNextStop } from './useRovingFocus.ts'
 
 const stop = (id: string, at: number) => ({ id, at })
 const rows = [[stop('a1', 1), stop('a2', 5), stop('a3', 9)], [], [stop('c1', 4), stop('c2', 8)]]
-const from = (id: string, key: string) => neighbour(rows, id, key)?.id
+const press = (id: string, key: string) => findNextStop(rows, id, key)?.id
 
-test('left and right lead along a row, Home and End to its ends, and no further', () => {
-  expect(['ArrowLeft', 'ArrowRight', 'Home', 'End'].map((key) => from('a2', key))).toEqual(['a1', 'a3', 'a1', 'a3'])
-  expect([from('a1', 'ArrowLeft'), from('a3', 'ArrowRight')]).toEqual([undefined, undefined])
+test('Left and Right move along a row, Home and End go to its ends, and nothing wraps', () => {
+  expect(['ArrowLeft', 'ArrowRight', 'Home', 'End'].map((key) => press('a2', key))).toEqual(['a1', 'a3', 'a1', 'a3'])
+  expect([press('a1', 'ArrowLeft'), press('a3', 'ArrowRight')]).toEqual([undefined, undefined])
 })
 
-test('up and down lead to what is nearest in time in the next row that has any', () => {
-  expect([from('a2', 'ArrowDown'), from('a3', 'ArrowDown')]).toEqual(['c1', 'c2'])
-  expect([from('c2', 'ArrowUp'), from('a1', 'ArrowUp')]).toEqual(['a3', undefined])
+test('Up and Down move to the stop nearest in time in the next non-empty row', () => {
+  expect([press('a2', 'ArrowDown'), press('a3', 'ArrowDown')]).toEqual(['c1', 'c2'])
+  expect([press('c2', 'ArrowUp'), press('a1', 'ArrowUp')]).toEqual(['a3', undefined])
 })

@@ -1,75 +1,75 @@
 import { useEffect, useRef, useState, type FocusEvent, type KeyboardEvent } from 'react'
 
-/** Something on an axis that arrows lead to. Its button has the id as `data-stop`. */
-export interface Stop {
+/** A keyboard-focusable item on a time axis. Its button has `id` in the `data-stop` attribute. */
+export interface FocusStop {
   readonly id: string
   readonly at: number
 }
 
-type Rows = readonly (readonly Stop[])[]
+type Rows = readonly (readonly FocusStop[])[]
 
-/** Where an arrow leads from a stop: along its row, or to what is nearest in time in the next row that has any. */
-export function neighbour(rows: Rows, id: string, key: string): Stop | undefined {
-  const own = rows.findIndex((row) => row.some((stop) => stop.id === id))
-  const row = rows[own] ?? []
-  const place = row.findIndex((stop) => stop.id === id)
-  const { at = 0 } = row[place] ?? {}
-  const isPeopled = (other: readonly Stop[]) => other.length > 0
-  const nearest = (other: readonly Stop[] | undefined) =>
+/** Returns the stop that a key moves to. Up and Down pick the closest in time in the next non-empty row. */
+export function findNextStop(rows: Rows, id: string, key: string): FocusStop | undefined {
+  const rowIndex = rows.findIndex((row) => row.some((stop) => stop.id === id))
+  const row = rows[rowIndex] ?? []
+  const index = row.findIndex((stop) => stop.id === id)
+  const { at = 0 } = row[index] ?? {}
+  const hasStops = (other: readonly FocusStop[]) => other.length > 0
+  const nearest = (other: readonly FocusStop[] | undefined) =>
     other?.reduce((a, b) => (Math.abs(b.at - at) < Math.abs(a.at - at) ? b : a))
   switch (key) {
     case 'ArrowLeft':
-      return row[place - 1]
+      return row[index - 1]
     case 'ArrowRight':
-      return row[place + 1]
+      return row[index + 1]
     case 'Home':
       return row[0]
     case 'End':
       return row.at(-1)
     case 'ArrowUp':
-      return nearest(rows.slice(0, own).findLast(isPeopled))
+      return nearest(rows.slice(0, rowIndex).findLast(hasStops))
     case 'ArrowDown':
-      return nearest(rows.slice(own + 1).find(isPeopled))
+      return nearest(rows.slice(rowIndex + 1).find(hasStops))
     default:
       return undefined
   }
 }
 
-const along = ['ArrowLeft', 'ArrowRight', 'Home', 'End']
-const across = ['ArrowUp', 'ArrowDown']
+const horizontalKeys = ['ArrowLeft', 'ArrowRight', 'Home', 'End']
+const verticalKeys = ['ArrowUp', 'ArrowDown']
 
 /**
- * Arrows lead from stop to stop; Tab reaches one of them only: the `active` one, if there is any. `bring` scrolls to a stop; its button may
- * have to be drawn before it can take the focus.
+ * Moves focus between stops with the arrow keys. Only the `active` stop is in the tab order. `reveal` scrolls to a
+ * stop; focus moves once its button has rendered.
  */
-export function useRovingFocus<Box extends HTMLElement>(rowsNow: () => Rows, bring: (stop: Stop) => void) {
-  const box = useRef<Box>(null)
+export function useRovingFocus<Container extends HTMLElement>(getRows: () => Rows, reveal: (stop: FocusStop) => void) {
+  const containerRef = useRef<Container>(null)
   const [active, activate] = useState<string>()
-  const toFocus = useRef<string>(undefined)
+  const pendingFocus = useRef<string>(undefined)
   useEffect(() => {
-    if (toFocus.current === undefined) return
-    const button = box.current?.querySelector<HTMLElement>(`[data-stop="${CSS.escape(toFocus.current)}"]`)
+    if (pendingFocus.current === undefined) return
+    const button = containerRef.current?.querySelector<HTMLElement>(`[data-stop="${CSS.escape(pendingFocus.current)}"]`)
     if (!button) return
-    toFocus.current = undefined
+    pendingFocus.current = undefined
     button.focus({ preventScroll: true })
   })
   const onKeyDown = (event: KeyboardEvent) => {
     const id = (event.target as HTMLElement).dataset['stop']
-    if (id === undefined || event.shiftKey || ![...along, ...across].includes(event.key)) return
-    const rows = rowsNow()
-    // Beside a single row there is nothing: the page scrolls as ever.
-    if (rows.length === 1 && across.includes(event.key)) return
+    if (id === undefined || event.shiftKey || ![...horizontalKeys, ...verticalKeys].includes(event.key)) return
+    const rows = getRows()
+    // With a single row, let Up and Down scroll the page.
+    if (rows.length === 1 && verticalKeys.includes(event.key)) return
     event.preventDefault()
-    const next = neighbour(rows, id, event.key)
+    const next = findNextStop(rows, id, event.key)
     if (!next) return
-    toFocus.current = next.id
+    pendingFocus.current = next.id
     activate(next.id)
-    bring(next)
+    reveal(next)
   }
-  /** For a list that shows only what is around the active stop. What has the focus may have to make room for what is about to have it. */
+  /** Clears `active` when focus leaves a windowed list, unless another stop is about to be focused. */
   const onBlur = ({ relatedTarget }: FocusEvent) => {
-    const isWithin = relatedTarget instanceof Node && box.current?.contains(relatedTarget)
-    if (!isWithin && toFocus.current === undefined) activate(undefined)
+    const isInside = relatedTarget instanceof Node && containerRef.current?.contains(relatedTarget)
+    if (!isInside && pendingFocus.current === undefined) activate(undefined)
   }
-  return { box, active, activate, onKeyDown, onBlur }
+  return { containerRef, active, activate, onKeyDown, onBlur }
 }

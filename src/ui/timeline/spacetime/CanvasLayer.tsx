@@ -7,53 +7,52 @@ import type { DiagramCoordinates } from '../../../view-model/scene/spacetime/coo
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { AtRiskWritesCache } from '../../state/at-risk-writes.ts'
 import { subscribeThrottled } from '../../state/throttled-subscribe.ts'
-import { frontierOf } from '../frontier.ts'
-import { pictureOf } from './picture.ts'
-import { Painter } from './paint.ts'
-import { usePalette } from './palette.ts'
+import { getPlaybackFrontier } from '../playback-frontier.ts'
+import { createPaintInput } from './paint-input.ts'
+import { DiagramPainter } from './paint-diagram.ts'
+import { useDiagramPalette } from './palette.ts'
 
 interface CanvasLayerProps {
   readonly player: Player
-  readonly chronicle: DiagramModel
+  readonly model: DiagramModel
   readonly cone: CausalCone | undefined
-  readonly sheet: DiagramCoordinates
+  readonly coords: DiagramCoordinates
   readonly height: number
-  /** Of letters, in pixels. */
-  readonly px: number
-  /** As far as the run was shown, and the chronicle has learnt of it; where the playhead is makes no difference. */
-  readonly knownAt: Micros
-  readonly knownStep: number
+  readonly fontSize: number
+  /** The furthest time that playback has reached. Passed, like `modelStep`, only to trigger a repaint. */
+  readonly frontierAt: Micros
+  readonly modelStep: number
 }
 
-/** While playing, the canvas is painted no more often: the line for now moves with every frame. */
-const BETWEEN_PAINTS_MS = 45
+/** Minimum time between paints during playback. The playhead still moves on every frame. */
+const PAINT_INTERVAL_MS = 45
 
-/** All of it whenever something else is to be shown; while a run plays, what is new. */
+/** The diagram's canvas. Repaints fully on each render, and incrementally during playback. */
 export const CanvasLayer = memo(function CanvasLayer(props: CanvasLayerProps) {
-  const { player, chronicle, cone, sheet, height, px } = props
+  const { player, model, cone, coords, height, fontSize } = props
   const canvas = useRef<HTMLCanvasElement>(null)
-  const painter = useRef<Painter>(null)
+  const painter = useRef<DiagramPainter>(null)
   const paintedAt = useRef(0)
-  const [dangers] = useState(() => new AtRiskWritesCache(player, frontierOf))
-  const palette = usePalette()
-  const picture = () => palette && pictureOf(player, dangers, { chronicle, sheet, palette, px, cone })
+  const [atRisk] = useState(() => new AtRiskWritesCache(player, getPlaybackFrontier))
+  const palette = useDiagramPalette()
+  const getInput = () => palette && createPaintInput(player, atRisk, { model, coords, palette, fontSize, cone })
   useLayoutEffect(() => {
-    const shown = picture()
-    if (!canvas.current || !shown || sheet.right <= sheet.left) return
-    painter.current ??= new Painter(canvas.current)
-    painter.current.show(shown, height)
+    const input = getInput()
+    if (!canvas.current || !input || coords.right <= coords.left) return
+    painter.current ??= new DiagramPainter(canvas.current)
+    painter.current.repaint(input, height)
   })
   const onFrame = useStableCallback(() => {
     const now = performance.now()
-    if (player.getState().status !== 'playing' || now - paintedAt.current < BETWEEN_PAINTS_MS) return
+    if (player.getState().status !== 'playing' || now - paintedAt.current < PAINT_INTERVAL_MS) return
     paintedAt.current = now
-    chronicle.advance(frontierOf(player))
+    model.advance(getPlaybackFrontier(player))
     cone?.grow()
-    const shown = picture()
-    if (shown) painter.current?.goOn(shown)
+    const input = getInput()
+    if (input) painter.current?.update(input)
   })
   useEffect(() => player.onFrame(onFrame), [player, onFrame])
-  useEffect(() => subscribeThrottled(player, () => dangers.refresh()), [player, dangers])
-  const { left, right } = sheet
+  useEffect(() => subscribeThrottled(player, () => atRisk.refresh()), [player, atRisk])
+  const { left, right } = coords
   return <canvas ref={canvas} aria-hidden="true" style={{ left, width: right - left, height }} />
 })

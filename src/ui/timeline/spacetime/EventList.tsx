@@ -14,42 +14,36 @@ import { strings } from './strings.ts'
 
 interface EventListProps {
   readonly player: Player
-  readonly chronicle: DiagramModel
+  readonly model: DiagramModel
   readonly cone: CausalCone | undefined
-  readonly sheet: DiagramCoordinates
-  /** The player's: with it the present moves on. */
+  readonly coords: DiagramCoordinates
+  /** The player's version, passed only to trigger a re-render. */
   readonly version: number
   readonly onSelect: (event: number | undefined) => void
-  /** Scrolls to a moment. */
-  readonly bring: (at: Micros) => void
+  readonly reveal: (at: Micros) => void
 }
 
-/** On each lane, on either side of where one is: with all its lanes the list stays short, however long the run. */
-const AROUND = 12
-const MOST_BUTTONS = 300
+/** Number of events rendered per lane on each side of the current one, so that long runs stay cheap. */
+const WINDOW_RADIUS = 12
+const MAX_BUTTONS = 300
 
-/**
- * The events around one moment as buttons: one stop of Tab, from there by arrows. While a run plays they stay as they were; nothing
- * is added to the page then.
- */
+/** Keyboard-accessible buttons for the events near the playhead or selection. Not updated during playback. */
 export const EventList = memo(function EventList(props: EventListProps) {
-  const { player, chronicle, cone, sheet, onSelect, bring } = props
-  const { plan, trace } = chronicle
-  const { box, active, activate, onKeyDown, onBlur } = useRovingFocus<HTMLDivElement>(
+  const { player, model, cone, coords, onSelect, reveal } = props
+  const { plan, trace } = model
+  const { containerRef, active, activate, onKeyDown, onBlur } = useRovingFocus<HTMLDivElement>(
     () =>
-      chronicle.lanes.map((node) =>
-        getLaneMarks(chronicle, node).map(({ event }) => ({ id: `${event.id}`, at: event.at })),
-      ),
-    (stop) => bring(stop.at),
+      model.lanes.map((node) => getLaneMarks(model, node).map(({ event }) => ({ id: `${event.id}`, at: event.at }))),
+    (stop) => reveal(stop.at),
   )
 
-  const own = active === undefined ? cone?.id : Number(active)
-  const at = trace[own ?? -1]?.at ?? player.getState().at
-  const around = Math.max(2, Math.min(AROUND, Math.floor(MOST_BUTTONS / sheet.lanes.length / 2)))
-  const lanes = getMarksAround(chronicle, at, around)
-  const shown = lanes.flatMap(({ marks }) => marks)
-  const stop = (shown.find(({ event }) => event.id === own) ?? findNearestMark(shown, at))?.event.id
-  const spans = getLaneSpans(chronicle.roleChanges)
+  const activeId = active === undefined ? cone?.id : Number(active)
+  const at = trace[activeId ?? -1]?.at ?? player.getState().at
+  const radius = Math.max(2, Math.min(WINDOW_RADIUS, Math.floor(MAX_BUTTONS / coords.lanes.length / 2)))
+  const lanes = getMarksAround(model, at, radius)
+  const visible = lanes.flatMap(({ marks }) => marks)
+  const tabStop = (visible.find(({ event }) => event.id === activeId) ?? findNearestMark(visible, at))?.event.id
+  const spans = getLaneSpans(model.roleChanges)
 
   const onKey = (event: KeyboardEvent) => {
     if (event.key !== 'Escape' || !cone) return onKeyDown(event)
@@ -61,13 +55,13 @@ export const EventList = memo(function EventList(props: EventListProps) {
     onSelect(id)
   }
   return (
-    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- arrows lead from one of its buttons to the next
-    <div ref={box} className="event-list" onKeyDown={onKey} onBlur={onBlur}>
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the container handles arrow keys for its buttons
+    <div ref={containerRef} className="event-list" onKeyDown={onKey} onBlur={onBlur}>
       {lanes.map(({ node, marks }) => (
-        <ul key={node} aria-label={laneText(getNodeName(plan, node), getLaneStateAt(spans.get(node), at))}>
+        <ul key={node} aria-label={formatLaneLabel(getNodeName(plan, node), getLaneStateAt(spans.get(node), at))}>
           {marks.map((mark) => (
             <li key={mark.event.id}>
-              <EventButton {...{ mark, chronicle, cone, sheet, onPick }} isStop={mark.event.id === stop} />
+              <EventButton {...{ mark, model, cone, coords, onPick }} isTabStop={mark.event.id === tabStop} />
             </li>
           ))}
         </ul>
@@ -76,42 +70,41 @@ export const EventList = memo(function EventList(props: EventListProps) {
   )
 })
 
-/** `S1, LEADER T4, stale`; a client is only itself. */
-function laneText(name: string, look: LaneState | undefined): string {
-  if (!look || (look.kind === 'client' && look.up === 'up')) return name
-  if (look.up === 'down') return strings.isDown({ node: name })
-  if (look.up === 'paused') return strings.isPaused({ node: name })
-  const values = { node: name, role: translate(look.label) }
-  return look.stale ? strings.isStale(values) : strings.is(values)
+/** Formats a lane's accessible name, such as `S1, LEADER T4, stale`. A running client gets only its name. */
+function formatLaneLabel(name: string, state: LaneState | undefined): string {
+  if (!state || (state.kind === 'client' && state.up === 'up')) return name
+  if (state.up === 'down') return strings.nodeDown({ node: name })
+  if (state.up === 'paused') return strings.nodePaused({ node: name })
+  const values = { node: name, role: translate(state.label) }
+  return state.stale ? strings.nodeStale(values) : strings.nodeRole(values)
 }
 
-/** How it stands to the selected event is told as well. */
-function related(event: string, relation: CausalRelation | undefined): string {
+function withRelation(event: string, relation: CausalRelation | undefined): string {
   return relation === undefined || relation === 'itself' ? event : strings[relation]({ event })
 }
 
 interface EventButtonProps {
   readonly mark: LaneMark
-  readonly chronicle: DiagramModel
+  readonly model: DiagramModel
   readonly cone: CausalCone | undefined
-  readonly sheet: DiagramCoordinates
-  readonly isStop: boolean
+  readonly coords: DiagramCoordinates
+  readonly isTabStop: boolean
   readonly onPick: (id: number) => void
 }
 
-/** What is seen of it is on the canvas; the focus is seen around its place. */
-function EventButton({ mark, chronicle, cone, sheet, isStop, onPick }: EventButtonProps) {
-  const { plan, trace } = chronicle
+/** An invisible button over an event on the canvas. Only its focus ring is drawn. */
+function EventButton({ mark, model, cone, coords, isTabStop, onPick }: EventButtonProps) {
+  const { plan, trace } = model
   const { event, node } = mark
-  const words = strings.event({ time: formatTime(event.at, plan), event: narrateEvent(event, { plan, trace }) })
+  const label = strings.event({ time: formatTime(event.at, plan), event: narrateEvent(event, { plan, trace }) })
   return (
     <button
       type="button"
       data-stop={event.id}
-      tabIndex={isStop ? 0 : -1}
+      tabIndex={isTabStop ? 0 : -1}
       aria-pressed={event.id === cone?.id}
-      aria-label={related(words, cone?.relationOf(event.id))}
-      style={{ left: event.at * sheet.scale, top: getLaneY(sheet, node) ?? 0 }}
+      aria-label={withRelation(label, cone?.relationOf(event.id))}
+      style={{ left: event.at * coords.scale, top: getLaneY(coords, node) ?? 0 }}
       onClick={() => onPick(event.id)}
     />
   )

@@ -12,97 +12,97 @@ import { useUi } from '../../state/ui-store.ts'
 import { usePlayerSelector } from '../../state/usePlayer.ts'
 import { Button } from '../../components/Button.tsx'
 import { downloadImage, type ImageFormat } from '../../browser/download.ts'
-import { frontierOf } from '../frontier.ts'
-import { rowsIn, type RowSizes } from '../pane/axis.ts'
+import { getPlaybackFrontier } from '../playback-frontier.ts'
+import { fitRows, type RowSizes } from '../pane/time-axis.ts'
 import { TimePane } from '../pane/TimePane.tsx'
 import { useTimePane } from '../pane/useTimePane.ts'
 import { CanvasLayer } from './CanvasLayer.tsx'
 import { EventList } from './EventList.tsx'
-import { large, legibleZoom, usual } from './sizes.ts'
+import { LARGE_DIAGRAM_SIZES, getLegibleDiagramZoom, DEFAULT_DIAGRAM_SIZES } from './diagram-sizes.ts'
 import { strings } from './strings.ts'
-import { svgOf } from './save.ts'
+import { renderDiagramSvg } from './export-svg.ts'
 
 interface SpaceTimeChartProps {
   readonly player: Player
-  /** The player's: raised by everything but playing on. */
+  /** The player's version, which increases on every change except ordinary playback. */
   readonly version: number
-  /** As far as the run was shown, and the chronicle has learnt of it. */
-  readonly knownAt: Micros
-  readonly knownStep: number
-  readonly chronicle: DiagramModel
+  readonly frontierAt: Micros
+  readonly modelStep: number
+  readonly model: DiagramModel
   readonly cone: CausalCone | undefined
-  /** All of the time at once. */
-  readonly isWhole: boolean
-  /** Selected. */
-  readonly node: NodeId | undefined
-  /** By its trace id; undefined: nothing any more. */
+  readonly fitToWidth: boolean
+  readonly selectedNode: NodeId | undefined
+  /** Receives the event's trace id, or `undefined` when the selection is cleared. */
   readonly onSelect: (event: number | undefined) => void
   readonly onHover: (event: number | undefined) => void
-  /** What is said above it. */
   readonly children: ReactNode
 }
 
-/** Lanes and messages on a canvas; over it, for the keyboard and for screen readers, the events around the present as buttons. */
+/** The space-time diagram on a canvas, overlaid with buttons for keyboard and screen reader users. */
 export function SpaceTimeChart(props: SpaceTimeChartProps) {
-  const { player, version, knownAt, knownStep, chronicle, cone, node, onSelect, onHover, children } = props
-  const { plan, lanes } = chronicle
-  const sizes = useLargeText() ? large : usual
-  const time = useTimePane([0, plan.endsAt], sizes.names, (width) => (props.isWhole ? 1 : legibleZoom(plan, width)))
-  const { scale, left, right, again, bring } = time
-  const { pitch, height, wanted } = rowsIn(sizes, lanes.length, time.view.height)
-  const first = Math.max(Math.round(pitch * 0.64), sizes.px + 5)
-  const sheet = useMemo<DiagramCoordinates>(
-    () => ({ scale, left, right, repeatLabelX: again, lanes, laneSpacing: pitch, firstLaneY: first }),
-    [scale, left, right, again, lanes, pitch, first],
+  const { player, version, frontierAt, modelStep, model, cone, selectedNode, onSelect, onHover, children } = props
+  const { plan, lanes } = model
+  const sizes = useLargeText() ? LARGE_DIAGRAM_SIZES : DEFAULT_DIAGRAM_SIZES
+  const time = useTimePane([0, plan.endsAt], sizes.labelWidth, (width) =>
+    props.fitToWidth ? 1 : getLegibleDiagramZoom(plan, width),
+  )
+  const { scale, left, right, repeatLabelX, reveal } = time
+  const { laneSpacing, height, preferredHeight } = fitRows(sizes, lanes.length, time.view.height)
+  const firstLaneY = Math.max(Math.round(laneSpacing * 0.64), sizes.fontSize + 5)
+  const coords = useMemo<DiagramCoordinates>(
+    () => ({ scale, left, right, repeatLabelX, lanes, laneSpacing, firstLaneY }),
+    [scale, left, right, repeatLabelX, lanes, laneSpacing, firstLaneY],
   )
 
-  const selectedAt = cone && chronicle.trace[cone.id]?.at
+  const selectedAt = cone && model.trace[cone.id]?.at
   const onPick = useStableCallback(onSelect)
-  // Whoever scrubs does not wait for what is only heard.
-  const shown = useDeferredValue(version)
-  const seen = (): [number, number] => [time.scrolled().left, time.scrolled().left + time.seen]
+  // Deferred so that content for screen readers does not slow down scrubbing.
+  const deferredVersion = useDeferredValue(version)
+  const getVisibleRange = (): [number, number] => [
+    time.scrollOffset().left,
+    time.scrollOffset().left + time.visibleWidth,
+  ]
   return (
     <>
       <div className="spacetime-bar">
         {children}
-        <SaveButtons {...{ player, chronicle, cone, sheet, sizes, seen }} />
+        <SaveButtons {...{ player, model, cone, coords, sizes, getVisibleRange }} />
       </div>
       <TimePane
         {...{ time, sizes, height, selectedAt }}
         label={strings.chart()}
-        isPlayed
-        timeText={(at, apart) => formatTime(at, plan, apart)}
+        hasPlayhead
+        formatAt={(at, tickInterval) => formatTime(at, plan, tickInterval)}
         className="spacetime-lane"
-        style={{ '--wanted': `${wanted}px` } as CSSProperties}
-        names={<LaneNames {...{ chronicle, sheet, height }} selected={node} />}
-        pointing={{
+        style={{ '--wanted': `${preferredHeight}px` } as CSSProperties}
+        rowLabels={<LaneNames {...{ model, coords, height }} selected={selectedNode} />}
+        picking={{
           player,
-          hitAt: (point, reach) => findEventAtPoint(chronicle, sheet, frontierOf(player).at, point, reach),
+          hitTest: (point, radius) => findEventAtPoint(model, coords, getPlaybackFrontier(player).at, point, radius),
           onSelect,
           onHover,
         }}
       >
         <CanvasLayer
-          {...{ player, chronicle, cone, sheet, knownAt, knownStep }}
-          height={height - sizes.axis}
-          px={sizes.px}
+          {...{ player, model, cone, coords, frontierAt, modelStep }}
+          height={height - sizes.axisHeight}
+          fontSize={sizes.fontSize}
         />
-        <EventList {...{ player, chronicle, cone, sheet, bring }} version={shown} onSelect={onPick} />
+        <EventList {...{ player, model, cone, coords, reveal }} version={deferredVersion} onSelect={onPick} />
       </TimePane>
     </>
   )
 }
 
 interface LaneNamesProps {
-  readonly chronicle: DiagramModel
-  readonly sheet: DiagramCoordinates
+  readonly model: DiagramModel
+  readonly coords: DiagramCoordinates
   readonly height: number
   readonly selected: NodeId | undefined
 }
 
-/** Whose lane it is, and how far its clock is from the observer's at the playhead. */
-function LaneNames({ chronicle, sheet, height, selected }: LaneNamesProps) {
-  const { lanes, clocks, plan } = chronicle
+function LaneNames({ model, coords, height, selected }: LaneNamesProps) {
+  const { lanes, clocks, plan } = model
   const offsets = usePlayerSelector((player) => {
     const { at } = player.getState()
     return lanes.map((node) => clocks.offsetAt(node, at))
@@ -115,7 +115,7 @@ function LaneNames({ chronicle, sheet, height, selected }: LaneNamesProps) {
         return (
           <li
             key={node}
-            style={{ top: (getLaneY(sheet, node) ?? 0) - sheet.laneSpacing / 2, height: sheet.laneSpacing }}
+            style={{ top: (getLaneY(coords, node) ?? 0) - coords.laneSpacing / 2, height: coords.laneSpacing }}
           >
             <button
               type="button"
@@ -134,31 +134,31 @@ function LaneNames({ chronicle, sheet, height, selected }: LaneNamesProps) {
 
 interface SaveButtonsProps {
   readonly player: Player
-  readonly chronicle: DiagramModel
+  readonly model: DiagramModel
   readonly cone: CausalCone | undefined
-  readonly sheet: DiagramCoordinates
+  readonly coords: DiagramCoordinates
   readonly sizes: RowSizes
-  /** From where to where the sheet is seen, in pixels. */
-  readonly seen: () => readonly [number, number]
+  /** Returns the left and right edges of the viewport, in pixels. */
+  readonly getVisibleRange: () => readonly [number, number]
 }
 
-/** What is seen, as a file for lecture notes: black on white, whatever the screen is. */
-function SaveButtons({ player, chronicle, cone, sheet, sizes, seen }: SaveButtonsProps) {
-  const save = async (kind: ImageFormat) => {
-    const [left, right] = seen()
-    const page = { ...sheet, left, right, repeatLabelX: left }
-    const svg = await svgOf(player, { chronicle, cone, sheet: page, sizes, theme: 'light' })
-    await downloadImage(`${chronicle.plan.scenario.id}-space-time.${kind}`, svg, kind)
+/** Buttons that download the visible part of the diagram, always in the light theme. */
+function SaveButtons({ player, model, cone, coords, sizes, getVisibleRange }: SaveButtonsProps) {
+  const save = async (format: ImageFormat) => {
+    const [left, right] = getVisibleRange()
+    const cropped = { ...coords, left, right, repeatLabelX: left }
+    const svg = await renderDiagramSvg(player, { model, cone, coords: cropped, sizes, theme: 'light' })
+    await downloadImage(`${model.plan.scenario.id}-space-time.${format}`, svg, format)
   }
-  return (['svg', 'png'] as const).map((kind) => (
+  return (['svg', 'png'] as const).map((format) => (
     <Button
-      key={kind}
+      key={format}
       variant="bare"
       className="spacetime-save text-13"
-      aria-label={strings.saveAs({ format: kind.toUpperCase() })}
-      onClick={() => void save(kind)}
+      aria-label={strings.saveAs({ format: format.toUpperCase() })}
+      onClick={() => void save(format)}
     >
-      {kind.toUpperCase()}
+      {format.toUpperCase()}
     </Button>
   ))
 }

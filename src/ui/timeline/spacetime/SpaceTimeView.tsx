@@ -8,76 +8,74 @@ import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getEventNode } from '../../../view-model/scene/spacetime/event-lanes.ts'
-import { frontierOf } from '../frontier.ts'
+import { getPlaybackFrontier } from '../playback-frontier.ts'
 import { SpaceTimeChart } from './SpaceTimeChart.tsx'
 import { strings } from './strings.ts'
 import './spacetime.css'
 
-/** What was chosen here: of a message and of an operation there are several events. */
-interface Chosen {
+/** The event picked in the diagram. Its id is kept because a selected message or operation has several events. */
+interface PickedEvent {
   readonly id: number
   readonly selection: Selection | null
 }
 
-/** The shown run, as far as it was shown, in space and time. */
-export function SpaceTimeView({ isWhole }: { isWhole: boolean }) {
+export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
   const player = usePlayer()
   const { version } = usePlayerState()
   const { timeline, plan } = player.run()
-  const frontier = frontierOf(player)
-  const chronicle = getDiagramModel(timeline, frontier)
-  const [learnt, learnMore] = useReducer((times: number) => times + 1, 0)
-  const { step } = chronicle
+  const frontier = getPlaybackFrontier(player)
+  const model = getDiagramModel(timeline, frontier)
+  const [loadedChunks, loadNextChunk] = useReducer((count: number) => count + 1, 0)
+  const { step } = model
   useEffect(() => {
     if (step >= frontier.step) return undefined
-    const frame = requestAnimationFrame(learnMore)
+    const frame = requestAnimationFrame(loadNextChunk)
     return () => cancelAnimationFrame(frame)
   }, [step, frontier.step])
 
   const selection = useUi((ui) => ui.selection)
-  const [chosen, setChosen] = useState<Chosen>()
+  const [picked, setPicked] = useState<PickedEvent>()
   const [hovered, setHovered] = useState<number>()
-  const wanted = chosen?.selection === selection ? chosen?.id : eventOf(selection, chronicle)
-  const selected = wanted !== undefined && wanted < chronicle.order.size ? wanted : undefined
-  const cone = selected === undefined ? undefined : getCausalCone(chronicle, selected)
+  const eventId = picked?.selection === selection ? picked?.id : findSelectedEvent(selection, model)
+  const selected = eventId !== undefined && eventId < model.order.size ? eventId : undefined
+  const cone = selected === undefined ? undefined : getCausalCone(model, selected)
   const onSelect = (id: number | undefined) => {
     const event = timeline.trace[id ?? -1]
     if (event) {
-      setChosen({ id: event.id, selection: showEvent(player, chronicle, event) })
+      setPicked({ id: event.id, selection: goToEvent(player, model, event) })
       return
     }
-    setChosen(undefined)
+    setPicked(undefined)
     useUi.getState().select(null)
   }
 
-  const told = timeline.trace[hovered ?? selected ?? -1]
-  const isSelected = cone !== undefined && told?.id === cone.id
+  const described = timeline.trace[hovered ?? selected ?? -1]
+  const isSelected = cone !== undefined && described?.id === cone.id
   return (
     <div className="spacetime">
       <SpaceTimeChart
-        {...{ player, chronicle, cone, onSelect, isWhole }}
-        // What it learns of a long run, a part at a time, is to be seen as well.
-        version={version + learnt}
-        knownAt={frontier.at}
-        knownStep={step}
-        node={selection?.kind === 'node' ? selection.id : undefined}
+        {...{ player, model, cone, onSelect, fitToWidth }}
+        // The model of a long run is built in chunks; re-render after each.
+        version={version + loadedChunks}
+        frontierAt={frontier.at}
+        modelStep={step}
+        selectedNode={selection?.kind === 'node' ? selection.id : undefined}
         onHover={setHovered}
       >
         <p className="spacetime-words" aria-live="polite">
-          {told ? (
-            narrateEvent(told, { plan, trace: timeline.trace })
+          {described ? (
+            narrateEvent(described, { plan, trace: timeline.trace })
           ) : (
             <span className="text-muted">{strings.chooseAnEvent()}</span>
           )}
-          {isSelected && <span className="text-muted"> {describeConcurrentEvents(chronicle, cone)}</span>}
+          {isSelected && <span className="text-muted"> {describeConcurrentEvents(model, cone)}</span>}
         </p>
       </SpaceTimeChart>
     </div>
   )
 }
 
-/** What an event is about, as everything else on the page knows it. */
-function selectionOf(event: TraceEvent, { plan }: DiagramModel): Selection | null {
+function getEventSelection(event: TraceEvent, { plan }: DiagramModel): Selection | null {
   switch (event.kind) {
     case 'send':
     case 'deliver':
@@ -94,17 +92,16 @@ function selectionOf(event: TraceEvent, { plan }: DiagramModel): Selection | nul
   }
 }
 
-/** To the moment of an event, with the thing selected that it is about. Looking is not playing. */
-function showEvent(player: Player, chronicle: DiagramModel, event: TraceEvent): Selection | null {
-  const selection = selectionOf(event, chronicle)
+function goToEvent(player: Player, model: DiagramModel, event: TraceEvent): Selection | null {
+  const selection = getEventSelection(event, model)
   useUi.getState().select(selection)
   player.pause()
   player.seek(event.at)
   return selection
 }
 
-/** The event with which the story of what is selected begins: a message's sending, an operation's call. A node has no one event. */
-function eventOf(selection: Selection | null, { arrows, trace }: DiagramModel): number | undefined {
+/** Returns the first event of a selection: a message's send or an operation's call. Nodes have none. */
+function findSelectedEvent(selection: Selection | null, { arrows, trace }: DiagramModel): number | undefined {
   switch (selection?.kind) {
     case 'message':
       return arrows.findByMessageId(selection.messageId)?.id

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-/** The page's colours, as a canvas needs them: what `light-dark()` and the system have made of them. */
+/** CSS color variables that the diagram uses. A canvas needs them resolved, including `light-dark()`. */
 const tokens = [
   'ink',
   'muted',
@@ -16,46 +16,44 @@ const tokens = [
   'side-b',
 ] as const
 
-export type Palette = Readonly<Record<(typeof tokens)[number], string>>
+export type DiagramPalette = Readonly<Record<(typeof tokens)[number], string>>
 
-/** As they are now, within a part of the page. */
-function paletteNow(within: Element = document.body): Palette {
+function readPalette(parent: Element = document.body): DiagramPalette {
   const probe = document.createElement('span')
-  within.append(probe)
+  parent.append(probe)
   const entries = tokens.map((token) => {
     probe.style.color = `var(--${token})`
     return [token, getComputedStyle(probe).color] as const
   })
   probe.remove()
-  return Object.fromEntries(entries) as Palette
+  return Object.fromEntries(entries) as DiagramPalette
 }
 
-/** As they are in the light or in the dark, whatever the page is. */
-export function paletteOf(theme: 'light' | 'dark'): Palette {
-  const box = document.createElement('div')
-  box.dataset['theme'] = theme
-  document.body.append(box)
-  const palette = paletteNow(box)
-  box.remove()
+export function getThemePalette(theme: 'light' | 'dark'): DiagramPalette {
+  const container = document.createElement('div')
+  container.dataset['theme'] = theme
+  document.body.append(container)
+  const palette = readPalette(container)
+  container.remove()
   return palette
 }
 
-/** The page's colours; another object whenever anything has changed about how the page looks, letters and pixels included. */
-export function usePalette(): Palette | undefined {
-  const [palette, setPalette] = useState<Palette>()
+/** Returns the page's colors. The object changes with the theme, fonts or pixel ratio, to trigger a repaint. */
+export function useDiagramPalette(): DiagramPalette | undefined {
+  const [palette, setPalette] = useState<DiagramPalette>()
   useEffect(() => {
-    const look = () => setPalette(paletteNow())
+    const refresh = () => setPalette(readPalette())
     const controller = new AbortController()
     const { signal } = controller
-    const observer = new MutationObserver(look)
+    const observer = new MutationObserver(refresh)
     observer.observe(document.documentElement, {
       attributes: true,
       attributeFilter: ['data-theme', 'data-dim'],
     })
-    const looks = ['(prefers-color-scheme: dark)', '(forced-colors: active)', `(resolution: ${devicePixelRatio}dppx)`]
-    for (const query of looks) matchMedia(query).addEventListener('change', look, { signal })
-    document.fonts.addEventListener('loadingdone', look, { signal })
-    look()
+    const queries = ['(prefers-color-scheme: dark)', '(forced-colors: active)', `(resolution: ${devicePixelRatio}dppx)`]
+    for (const query of queries) matchMedia(query).addEventListener('change', refresh, { signal })
+    document.fonts.addEventListener('loadingdone', refresh, { signal })
+    refresh()
     return () => {
       observer.disconnect()
       controller.abort()

@@ -2,7 +2,6 @@ import { Icon } from '../../components/Icon.tsx'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import { strings } from './strings.ts'
 
-/** At the beginning there is one thing to do, and it is large. */
 export function BigPlayButton() {
   const player = usePlayer()
   const { status, at } = usePlayerState()

@@ -5,72 +5,67 @@ import { subscribeThrottled } from '../../state/throttled-subscribe.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import { strings } from './strings.ts'
 
-const Lanes = lazyComponent(() => import('../lanes/Lanes.tsx'), 'Lanes')
-const Track = lazyComponent(() => import('../lanes/Track.tsx'), 'Track')
+const TimelineLanes = lazyComponent(() => import('../lanes/TimelineLanes.tsx'), 'TimelineLanes')
+const PlayheadTrack = lazyComponent(() => import('../lanes/PlayheadTrack.tsx'), 'PlayheadTrack')
 
-/** A finger that presses moves so much. */
-const STILL_PX = 3
-/** Of many, several may share a lane: `6 clients` is as wide as so many letters of most names. */
-const MANY = { nodes: 6, letters: 7 }
+const DRAG_THRESHOLD_PX = 3
+/** With this many nodes, lanes may be grouped, so reserve room for a label such as `6 clients`. */
+const GROUPING = { nodes: 6, labelChars: 7 }
 
-/**
- * The time of the run, with its lanes on it and a line for now. What nobody has seen yet is not there. `isBare`: only a thin track, under
- * another view of that time.
- */
-export function Scrubber({ isBare }: { isBare: boolean }) {
+/** The time slider, drawn as the run's lanes. With `isCompact` it is a thin track under another view. */
+export function Scrubber({ isCompact }: { isCompact: boolean }) {
   const player = usePlayer()
   usePlayerState()
   const track = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    const place = (): undefined => {
+    const update = (): undefined => {
       const slider = track.current
       if (!slider) return
       const { at } = player.getState()
       const { plan } = player.run()
-      // The lanes begin where the longest name ends.
-      const shared = plan.nodes.length < MANY.nodes ? 0 : MANY.letters
-      const longest = Math.max(shared, ...plan.nodes.map(({ name }) => name.length))
+      const groupLabelChars = plan.nodes.length < GROUPING.nodes ? 0 : GROUPING.labelChars
+      const longest = Math.max(groupLabelChars, ...plan.nodes.map(({ name }) => name.length))
       slider.style.setProperty('--letters', String(longest))
       slider.setAttribute('aria-valuenow', String(Math.round(at / 1000)))
       slider.setAttribute('aria-valuetext', formatTime(at, plan))
     }
-    place()
-    return subscribeThrottled(player, place)
+    update()
+    return subscribeThrottled(player, update)
   }, [player])
 
-  const beganAt = useRef(0)
+  const pressX = useRef(0)
   const seekTo = (event: PointerEvent<HTMLDivElement>) => {
     const { left, width } = event.currentTarget.getBoundingClientRect()
-    const share = Math.min(1, Math.max(0, (event.clientX - left) / width))
+    const fraction = Math.min(1, Math.max(0, (event.clientX - left) / width))
     const { endsAt } = player.run().plan
-    // No finer than can be pointed at: what is done there has a time that people would write.
-    const finest = 10 ** Math.max(0, Math.floor(Math.log10(endsAt / Math.max(1, width))))
-    player.seek(Math.min(endsAt, Math.round((share * endsAt) / finest) * finest))
+    // Round to a power of ten no larger than one pixel's duration, so that interventions get round times.
+    const resolution = 10 ** Math.max(0, Math.floor(Math.log10(endsAt / Math.max(1, width))))
+    player.seek(Math.min(endsAt, Math.round((fraction * endsAt) / resolution) * resolution))
   }
   return (
     <div
       ref={track}
-      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- an input cannot carry the lanes of a run
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- an `<input>` cannot contain the lanes
       role="slider"
       tabIndex={0}
       aria-label={strings.observerTime()}
       aria-valuemin={0}
       aria-valuemax={Math.round(player.run().plan.endsAt / 1000)}
       aria-valuenow={0}
-      className={`timeline-time ${isBare ? 'timeline-bare' : ''}`}
+      className={`timeline-time ${isCompact ? 'timeline-bare' : ''}`}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId)
-        beganAt.current = event.clientX
+        pressX.current = event.clientX
         const mark = event.target instanceof Element && event.target.closest<HTMLElement>('[data-at]')
         if (mark) player.seek(Number(mark.dataset['at']))
         else seekTo(event)
       }}
       onPointerMove={(event) => {
-        const isDrag = Math.abs(event.clientX - beganAt.current) > STILL_PX
+        const isDrag = Math.abs(event.clientX - pressX.current) > DRAG_THRESHOLD_PX
         if (isDrag && event.currentTarget.hasPointerCapture(event.pointerId)) seekTo(event)
       }}
     >
-      {isBare ? <Track /> : <Lanes />}
+      {isCompact ? <PlayheadTrack /> : <TimelineLanes />}
     </div>
   )
 }

@@ -6,42 +6,39 @@ import { useDismiss } from '../../hooks/useDismiss.ts'
 import { usePlayerState, usePlayer } from '../../state/usePlayer.ts'
 import { strings } from './strings.ts'
 
-const TimePanel = lazyComponent(() => import('../stepping/TimePanel.tsx'), 'TimePanel')
+const SteppingPanel = lazyComponent(() => import('../stepping/SteppingPanel.tsx'), 'SteppingPanel')
 
-/**
- * How fast, how far a step goes, where to run to, a stretch to play again and again; whether there is one is seen on the button. On a
- * phone the panel comes from below. `children`: what there is to do with whole runs.
- */
+/** A popover with speed, stepping and loop controls. `children` are controls for whole runs. */
 export function TimeTools({ children }: { children?: ReactNode }) {
   const { loop, speed, beside } = usePlayerState()
   const [isOpen, setOpen] = useState(false)
   const isComparing = beside !== undefined
   const [wasComparing, setWasComparing] = useState(isComparing)
-  // Whoever has just put two runs beside each other in it wants to see both.
+  // Close when a comparison starts or ends, so that the popover does not cover the runs.
   if (wasComparing !== isComparing) {
     setWasComparing(isComparing)
     setOpen(false)
   }
-  const box = useRef<HTMLDivElement>(null)
-  useDismiss(box, isOpen, () => setOpen(false))
+  const containerRef = useRef<HTMLDivElement>(null)
+  useDismiss(containerRef, isOpen, () => setOpen(false))
   const isLooping = loop !== undefined
-  const name = { speed: speedText(speed) }
+  const params = { speed: formatSpeed(speed) }
   return (
-    <div ref={box} className="timeline-tools">
+    <div ref={containerRef} className="timeline-tools">
       <Button
         variant="bare"
         className="gap-1 text-14 font-semibold"
         aria-expanded={isOpen}
-        aria-label={isLooping ? strings.timeToolsLooping(name) : strings.timeTools(name)}
+        aria-label={isLooping ? strings.timeToolsLooping(params) : strings.timeTools(params)}
         onClick={() => setOpen(!isOpen)}
       >
-        {speedText(speed)}
+        {formatSpeed(speed)}
         <Icon name={isLooping ? 'loop' : 'chevron'} size={16} />
       </Button>
       {isOpen && (
         <fieldset aria-label={strings.timeToolsTitle()} className="flap z-30 border-border bg-bg p-4">
-          <Speed />
-          <TimePanel />
+          <SpeedControl />
+          <SteppingPanel />
           <div className="mt-2 flex flex-wrap items-center gap-2 border-t border-line pt-3">{children}</div>
         </fieldset>
       )}
@@ -49,10 +46,9 @@ export function TimeTools({ children }: { children?: ReactNode }) {
   )
 }
 
-const steps = [0.01, 0.1, 0.5, 1, 2, 10]
+const speedPresets = [0.01, 0.1, 0.5, 1, 2, 10]
 
-/** The pace of the run. */
-function Speed() {
+function SpeedControl() {
   const player = usePlayer()
   const { speed } = usePlayerState()
   return (
@@ -60,22 +56,22 @@ function Speed() {
       <input
         type="range"
         aria-label={strings.speed()}
-        aria-valuetext={speedText(speed)}
+        aria-valuetext={formatSpeed(speed)}
         className="h-11 w-full accent-ink"
         min={0}
-        max={sliderMax}
-        value={placeOf(speed)}
-        onChange={(event) => player.setSpeed(speedAt(Number(event.target.value)))}
+        max={SPEED_SLIDER_MAX}
+        value={speedToSlider(speed)}
+        onChange={(event) => player.setSpeed(sliderToSpeed(Number(event.target.value)))}
       />
       <div className="flex justify-between">
-        {steps.map((step) => (
+        {speedPresets.map((preset) => (
           <Button
-            key={step}
+            key={preset}
             className="px-1 text-14 aria-pressed:bg-ink aria-pressed:text-bg"
-            aria-pressed={speed === step}
-            onClick={() => player.setSpeed(step)}
+            aria-pressed={speed === preset}
+            onClick={() => player.setSpeed(preset)}
           >
-            {speedText(step)}
+            {formatSpeed(preset)}
           </Button>
         ))}
       </div>
@@ -83,17 +79,16 @@ function Speed() {
   )
 }
 
-/** The slider is logarithmic: 0 is 0.001×, 60 is 1×, 100 is 100×. */
-const perDecade = 20
+/** Slider steps per tenfold change in speed: position 0 is 0.001×, 60 is 1×, 100 is 100×. */
+const STEPS_PER_DECADE = 20
 
-export const sliderMax = 5 * perDecade
+export const SPEED_SLIDER_MAX = 5 * STEPS_PER_DECADE
 
-export const speedAt = (place: number): number => {
-  const speed = 10 ** (place / perDecade - 3)
+export const sliderToSpeed = (position: number): number => {
+  const speed = 10 ** (position / STEPS_PER_DECADE - 3)
   return Number(speed.toPrecision(2))
 }
 
-export const placeOf = (speed: number): number => Math.round((Math.log10(speed) + 3) * perDecade)
+export const speedToSlider = (speed: number): number => Math.round((Math.log10(speed) + 3) * STEPS_PER_DECADE)
 
-/** `1×`, `0.05×`, `20×`. */
-export const speedText = (speed: number): string => `${Number(speed.toPrecision(2))}×`
+export const formatSpeed = (speed: number): string => `${Number(speed.toPrecision(2))}×`

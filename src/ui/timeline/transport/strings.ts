@@ -16,5 +16,5 @@ export const strings = defineStrings('transport', {
   timeTools: 'Time tools, speed {speed}',
   timeToolsLooping: 'Time tools, speed {speed}, a loop is on',
   timeToolsTitle: 'Time tools',
-  theFix: 'with the fix',
+  withFix: 'with the fix',
 })

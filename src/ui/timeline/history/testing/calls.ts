@@ -1,7 +1,13 @@
 import type { Call, History } from '../../../../core/checkers/history.ts'
 
-/** A call of process `p` from one line of a file to another; without a second line nobody knows what came of it. */
-export function call(id: string, process: string, startLine: number, endLine?: number, more: Partial<Call> = {}): Call {
+/** Creates a write call timed by line numbers. Without `endLine`, its outcome is unknown. */
+export function createHistoryCall(
+  id: string,
+  process: string,
+  startLine: number,
+  endLine?: number,
+  overrides: Partial<Call> = {},
+): Call {
   return {
     id,
     process,
@@ -13,11 +19,11 @@ export function call(id: string, process: string, startLine: number, endLine?: n
     start: startLine,
     end: endLine ?? Infinity,
     when: { unit: 'line', start: startLine, ...(endLine !== undefined && { end: endLine }) },
-    ...more,
+    ...overrides,
   }
 }
 
-export const historyWith = (calls: readonly Call[]): History => ({
+export const createRegisterHistory = (calls: readonly Call[]): History => ({
   model: 'register',
   initial: 'any',
   calls,

@@ -1,0 +1,208 @@
+import { memo } from 'react'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { LeadershipInterval, TermInterval } from '../../../core/engine/role-history.ts'
+import type { ChartColumn, LatencySpread } from '../../../view-model/scene/charts/chart-columns.ts'
+import { getCallLatency, type CompletedCall } from '../../../view-model/scene/charts/time-bins.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
+import { textWidth } from '../../stage/draw/text-measure.ts'
+
+interface ColumnsProps {
+  readonly columns: readonly ChartColumn[]
+  readonly plot: PlotArea
+}
+
+/** Stacked bars of calls by outcome: solid for OK, hatched for failed, hollow for unknown, pale for pending. */
+function StackedBars({ columns, plot, gap, getHeights }: StackedBarsProps) {
+  const stacked = columns.map((column) => {
+    let top = 0
+    const spans = getHeights(column).map((height) => [top, (top += height)] as const)
+    return { ...column, spans }
+  })
+  return outcomes.map((outcome, i) => (
+    <path
+      key={outcome}
+      className={`charts-${outcome}`}
+      d={barsPath(stacked, plot, ({ spans }) => spans[i] ?? [0, 0], gap)}
+    />
+  ))
+}
+
+const outcomes = ['ok', 'failed', 'unknown', 'waiting'] as const
+
+interface StackedBarsProps extends ColumnsProps {
+  readonly gap: number
+  readonly getHeights: (column: ChartColumn) => readonly number[]
+}
+
+/** Chart of completed calls per second. `maxRate` maps to the full height. */
+export const ThroughputRow = memo(function ThroughputRow({
+  columns,
+  plot,
+  maxRate,
+}: ColumnsProps & { maxRate: number }) {
+  const px = (rate: number) => (Math.min(rate, maxRate) / maxRate) * plot.height
+  return (
+    <StackedBars
+      {...{ columns, plot }}
+      gap={1}
+      getHeights={({ ok, failed, unknown }) => [ok, failed, unknown].map(px)}
+    />
+  )
+})
+
+export const AvailabilityRow = memo(function AvailabilityRow({ columns, plot }: ColumnsProps) {
+  return (
+    <StackedBars
+      {...{ columns, plot }}
+      gap={0}
+      getHeights={({ fractions }) => outcomes.map((outcome) => (fractions?.[outcome] ?? 0) * plot.height)}
+    />
+  )
+})
+
+/** Chart of messages per second: delivered above the baseline, undelivered below it, on the same scale. */
+export const MessagesRow = memo(function MessagesRow(
+  props: ColumnsProps & { readonly pxPerRate: number; readonly baseline: number },
+) {
+  const { columns, plot, pxPerRate, baseline } = props
+  return (
+    <>
+      <path
+        className="charts-delivered"
+        d={barsPath(columns, plot, ({ delivered }) => [baseline, baseline + delivered * pxPerRate])}
+      />
+      <path
+        className="charts-gone"
+        d={barsPath(columns, plot, ({ undelivered }) => [
+          baseline - Math.max(undelivered > 0 ? 3 : 0, undelivered * pxPerRate),
+          baseline,
+        ])}
+      />
+    </>
+  )
+})
+
+interface LatencyRowProps {
+  readonly calls: readonly CompletedCall[]
+  /** Latency per time bin, set when there are too many calls to draw a dot for each. */
+  readonly spreads: readonly LatencySpread[] | undefined
+  readonly plot: PlotArea
+  readonly yOf: (latency: Micros) => number
+}
+
+/** Chart of latency: a dot per call, or for each time bin the median with a line up to the maximum. */
+export const LatencyRow = memo(function LatencyRow({ calls, spreads, plot, yOf }: LatencyRowProps) {
+  const { scale } = plot
+  if (!spreads) {
+    const points = calls.map((call) => ({ x: call.at * scale, y: yOf(getCallLatency(call)) }))
+    return <path className="charts-dots" d={dotsPath(points)} />
+  }
+  const lines = spreads.map(({ from, to, median, max }) => {
+    const middle = Math.round(((from + to) / 2) * scale)
+    return `M${middle} ${yOf(median).toFixed(1)}V${yOf(max).toFixed(1)}`
+  })
+  const medians = spreads.map(
+    ({ from, to, median }) => `M${Math.round(from * scale)} ${yOf(median).toFixed(1)}H${Math.round(to * scale) - 1}`,
+  )
+  return (
+    <>
+      <path className="charts-longest" d={lines.join('')} />
+      <path className="charts-median" d={medians.join('')} />
+    </>
+  )
+})
+
+interface LeaderRowProps {
+  readonly leadership: readonly LeadershipInterval[]
+  readonly terms: readonly TermInterval[]
+  readonly plot: PlotArea
+  readonly frontierAt: Micros
+  /** An x that is always in view, where labels of intervals that began off screen are drawn. */
+  readonly repeatLabelX: number
+  readonly fontSize: number
+}
+
+const LABEL_PADDING_PX = 6
+
+/** Draws a solid bar for each period with a leader, labeled by term, and a hollow bar for each gap. */
+export const LeaderRow = memo(function LeaderRow(props: LeaderRowProps) {
+  const { leadership, terms, plot, frontierAt, repeatLabelX, fontSize } = props
+  const x = (at: Micros) => Math.round(Math.min(at, frontierAt) * plot.scale)
+  const barHeight = Math.min(plot.height, fontSize + 7)
+  const y = Math.round((plot.height - barHeight) / 2)
+  const middle = y + barHeight / 2
+  const labelX = (from: Micros) => Math.max(x(from), repeatLabelX) + LABEL_PADDING_PX
+  const fits = (label: string, from: Micros, to: Micros) =>
+    x(to) - labelX(from) > textWidth(label, fontSize) + LABEL_PADDING_PX
+  const withLeader = leadership.filter(({ leaders }) => leaders.length > 0)
+  const gaps = leadership.filter(({ leaders }) => leaders.length === 0)
+  return (
+    <>
+      {withLeader.map(({ from, to }) => (
+        <rect key={from} className="charts-led" x={x(from)} y={y} width={x(to) - x(from)} height={barHeight} />
+      ))}
+      {terms.slice(1).map(({ from }) => (
+        <path key={from} className="charts-turn" d={`M${x(from)} ${y}v${barHeight}`} />
+      ))}
+      {terms.map(({ from, to, name }) =>
+        fits(name, from, to) ? (
+          <text key={from} className="charts-term" x={labelX(from)} y={middle}>
+            {name}
+          </text>
+        ) : null,
+      )}
+      {gaps.map(({ from, to }) => (
+        <g key={from} className="charts-leaderless">
+          <rect x={x(from)} y={y} width={x(to) - x(from)} height={barHeight} />
+          <path d={`M${x(from)} ${y + 0.5}H${x(to)}M${x(from)} ${y + barHeight - 0.5}H${x(to)}`} />
+        </g>
+      ))}
+      {gaps.map(({ from, to }) => {
+        const label = formatDuration(Math.min(to, frontierAt) - from)
+        return fits(label, from, to) ? (
+          <text key={from} className="charts-without" x={labelX(from)} y={middle}>
+            {label}
+          </text>
+        ) : null
+      })}
+    </>
+  )
+})
+
+/** A chart's drawing area. Time runs right from x = 0, and values rise from the bottom edge. */
+export interface PlotArea {
+  readonly scale: number
+  readonly height: number
+}
+
+interface Interval {
+  readonly from: Micros
+  readonly to: Micros
+}
+
+/** Nonzero bars are at least this tall. Heights below `EPSILON_PX` are rounding errors. */
+const MIN_BAR_PX = 2
+const EPSILON_PX = 1e-6
+
+/** Returns an SVG path with one bar per interval. `getSpan` returns pixels above the bottom edge. */
+function barsPath<S extends Interval>(
+  intervals: readonly S[],
+  { scale, height }: PlotArea,
+  getSpan: (interval: S) => readonly [low: number, high: number],
+  gap = 1,
+): string {
+  return intervals
+    .map((interval) => {
+      const [low, high] = getSpan(interval)
+      if (high - low < EPSILON_PX) return ''
+      const [left, right] = [Math.round(interval.from * scale), Math.round(interval.to * scale)]
+      const bottom = height - Math.round(low)
+      const top = Math.min(bottom - MIN_BAR_PX, height - Math.round(high))
+      return `M${left} ${bottom}V${top}H${Math.max(left + 1, right - gap)}V${bottom}Z`
+    })
+    .join('')
+}
+
+/** Returns an SVG path of zero-length segments, which render as dots with round line caps. */
+const dotsPath = (points: readonly { readonly x: number; readonly y: number }[]): string =>
+  points.map(({ x, y }) => `M${x.toFixed(1)} ${y.toFixed(1)}h0`).join('')

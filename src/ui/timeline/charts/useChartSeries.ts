@@ -1,0 +1,61 @@
+import { useMemo } from 'react'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import { getLeadershipIntervals, getRoleChanges, getTermIntervals } from '../../../core/engine/role-history.ts'
+import { getFaultBands } from '../../../view-model/scene/fault-intervals.ts'
+import {
+  getSuccessfulCallsBetween,
+  getChartColumns,
+  getLatencySpreads,
+} from '../../../view-model/scene/charts/chart-columns.ts'
+import { getTimeBins } from '../../../view-model/scene/charts/time-bins.ts'
+import { getPlaybackFrontier } from '../playback-frontier.ts'
+import { useUi } from '../../state/ui-store.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../state/usePlayer.ts'
+
+/** Above this average number of calls per bin, the latency chart shows each bin's spread instead of dots. */
+const MAX_DOTS_PER_BIN = 2
+
+/** Returns the chart data between `from` and `to` in bins of `width`, up to the playback frontier. */
+export function useChartSeries(width: Micros, from: Micros, to: Micros) {
+  const player = usePlayer()
+  const { version } = usePlayerState()
+  const run = player.run()
+  const { timeline } = run
+  const { now, at, step } = usePlayerSelector(() => ({ now: player.getState().at, ...getPlaybackFrontier(player) }))
+  const frontier = useMemo(() => ({ at, step }), [at, step])
+
+  const bins = getTimeBins(timeline, frontier, width)
+  const { eventCount } = bins
+  const fullBins = Math.floor(at / width)
+  const visible = useMemo(() => {
+    const columns = getChartColumns(bins, from, to, frontier.at)
+    const calls = getSuccessfulCallsBetween(bins, from, to)
+    const isCrowded = calls.length > columns.length * MAX_DOTS_PER_BIN
+    return { columns, calls, spreads: isCrowded ? getLatencySpreads(bins, calls) : undefined }
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the result changes only with new events or completed bins
+  }, [bins, eventCount, fullBins, from, to])
+  const leaderIntervals = useMemo(() => {
+    const roles = getRoleChanges(timeline, frontier)
+    return { leadership: getLeadershipIntervals(roles), terms: getTermIntervals(roles) }
+  }, [timeline, frontier])
+  const faults = useMemo(() => getFaultBands(run, frontier), [run, frontier])
+
+  const selectedOpId = useUi(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
+  const selectedCall = useMemo(
+    () => bins.succeeded.find(({ op }) => op.id === selectedOpId),
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the selected call may have completed since
+    [bins, eventCount, selectedOpId],
+  )
+  return {
+    player,
+    version,
+    now,
+    frontierAt: at,
+    bins,
+    ...visible,
+    ...leaderIntervals,
+    faults,
+    selectedOpId,
+    selectedCall,
+  }
+}

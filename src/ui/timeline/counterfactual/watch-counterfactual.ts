@@ -1,0 +1,143 @@
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
+import type { Moment } from '../../../core/engine/timeline.ts'
+import type { Finding } from '../../../view-model/narration/counterfactual/claims.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { createWorkerClient, type WorkerClient } from '../../browser/worker-client.ts'
+import { getPlaybackFrontier } from '../playback-frontier.ts'
+import type { counterfactualApi, EditComparison } from './worker-api.ts'
+import type { LaneDiff } from './lane-diff.ts'
+
+/** The effect of the user's last edit, computed for one moment of a run. */
+export interface CounterfactualResult {
+  readonly run: Run
+  readonly moment: Moment
+  readonly comparison: EditComparison | null
+  /** The lanes that would differ without the last edit, up to the playback frontier. */
+  readonly laneDiff: LaneDiff | undefined
+  /** The separate effect of each edit. Computed last, and only while paused with several edits. */
+  readonly perEdit?: readonly Finding[]
+}
+
+type Client = WorkerClient<typeof counterfactualApi>
+
+const createMainThreadClient = async (): Promise<Client> => ({
+  api: (await import('./worker-api.ts')).counterfactualApi as unknown as Client['api'],
+  guard: async (call) => call,
+  terminate: () => undefined,
+})
+
+const THROTTLE_MS = 250
+
+/** Maximum age of a result that may still be shown, in seconds of playback at normal speed. */
+const MAX_AGE_SECONDS = 1.2
+
+/**
+ * Returns true if a result may still be shown at `at`: it is not from the future, too old, or from before a newer edit.
+ * At the end of the run only the final result is valid. The maximum age grows with `speed`.
+ */
+export function isResultFresh(
+  { run, moment }: Pick<CounterfactualResult, 'run' | 'moment'>,
+  at: Micros,
+  speed = 1,
+): boolean {
+  const { pace, endsAt } = run.plan
+  const isAtEnd = at >= endsAt
+  if (getUserEditsUpTo(run.plan, at).length > getUserEditsUpTo(run.plan, moment.at).length) return false
+  return (
+    moment.at <= at &&
+    (isAtEnd ? moment.at >= endsAt : at - moment.at <= msToMicros(pace * MAX_AGE_SECONDS * Math.max(speed, 1)))
+  )
+}
+
+/**
+ * Reports the effect of the last edit as the playhead moves and, while paused, the effect of each edit. Returns a
+ * function that stops watching.
+ */
+export function watchCounterfactual(player: Player, onResult: (result: CounterfactualResult) => void): () => void {
+  let client: Client | undefined
+  let isOnMainThread = false
+  let loadedRun: Run | undefined
+  let cached: { readonly key: string; readonly laneDiff: LaneDiff | undefined } | undefined
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let isUpdating = false
+  let isStopped = false
+
+  /** Loads `run` into the worker if needed, then calls `request`. Falls back to the main thread on error. */
+  const query = async <Result>(run: Run, request: (target: Client) => Promise<Result>): Promise<Result> => {
+    client ??= createWorkerClient<typeof counterfactualApi>(
+      new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
+    )
+    try {
+      if (run !== loadedRun) {
+        cached = undefined
+        await client.guard(client.api.load(run.plan.scenario, run.plan.authored))
+        loadedRun = run
+      }
+      return await request(client)
+    } catch (error) {
+      if (isOnMainThread) throw error
+      client.terminate()
+      client = await createMainThreadClient()
+      isOnMainThread = true
+      loadedRun = undefined
+      return query(run, request)
+    }
+  }
+
+  const compute = (run: Run, moment: Moment): Promise<CounterfactualResult> =>
+    query(run, async ({ api, guard }) => {
+      const comparison = await guard(api.compareAt(moment))
+      const { at } = getPlaybackFrontier(player)
+      const unanswered = getUnansweredQuestions(run.plan, player.session())
+      const key = `${at} ${unanswered.length}`
+      if (cached?.key !== key) cached = { key, laneDiff: await guard(api.getLaneDiff(at, unanswered)) }
+      return { run, moment, comparison, laneDiff: cached.laneDiff }
+    })
+
+  const computePerEdit = async (result: CounterfactualResult, isCurrent: () => boolean): Promise<void> => {
+    const edits = getUserEditsUpTo(result.run.plan, result.moment.at)
+    const perEdit: Finding[] = []
+    for (let index = 0; index < edits.length && edits.length > 1; index++) {
+      const finding = await query(result.run, ({ api, guard }) => guard(api.findEffect(index, result.moment)))
+      if (!isCurrent()) return
+      if (finding) perEdit.push(finding)
+    }
+    if (perEdit.length > 0) onResult({ ...result, perEdit })
+  }
+
+  const getStateKey = (): string => {
+    const { moment } = player.getState()
+    const unanswered = getUnansweredQuestions(player.run().plan, player.session())
+    return `${moment.at} ${moment.step} ${getPlaybackFrontier(player).at} ${unanswered.length}`
+  }
+  const update = async () => {
+    if (isUpdating) return
+    isUpdating = true
+    const run = player.run()
+    const key = getStateKey()
+    const { moment } = player.getState()
+    const isCurrent = () => !isStopped && player.run() === run && getStateKey() === key
+    const result = await compute(run, moment)
+    if (isStopped) return
+    onResult(result)
+    const pause = new Promise<void>((resolve) => {
+      timer = setTimeout(resolve, THROTTLE_MS)
+    })
+    if (player.getState().status !== 'playing') await computePerEdit(result, isCurrent)
+    await pause
+    isUpdating = false
+    if (!isStopped && !isCurrent()) void update()
+  }
+
+  const unsubscribers = [player.subscribe(() => void update()), player.onFrame(() => void update())]
+  void update()
+  return () => {
+    isStopped = true
+    unsubscribers.forEach((unsubscribe) => unsubscribe())
+    clearTimeout(timer)
+    client?.terminate()
+  }
+}

@@ -1,0 +1,63 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
+import { getCallEnd, getCallStart } from './history-layout.ts'
+import { getLinearizationPoints, getCounterexampleRole } from './linearization-points.ts'
+import { createHistoryCall, createRegisterHistory } from './testing/calls.ts'
+
+const linearizable = (order: readonly string[]): LinearizabilityResult => ({ holds: true, why: '', order })
+
+test('each point lies within its call, and points follow the linearization order', () => {
+  // Build calls around ordered points, so that a valid order exists.
+  const spread = fc.tuple(fc.nat(20), fc.nat(20), fc.boolean())
+  fc.assert(
+    fc.property(fc.array(spread, { maxLength: 30 }), (spreads) => {
+      const calls = spreads.map(([before, after, isKnown], i) =>
+        createHistoryCall(`${i}`, `${i}`, i * 5 - before, isKnown ? i * 5 + after : undefined),
+      )
+      const points = getLinearizationPoints(createRegisterHistory(calls), linearizable(calls.map(({ id }) => id)), 500)
+      const times = calls.map(({ id }) => points.get(id)?.at ?? NaN)
+      expect(points.size).toBe(calls.length)
+      calls.forEach((call, i) => {
+        expect(times[i]).toBeGreaterThanOrEqual(getCallStart(call))
+        expect(times[i]).toBeLessThanOrEqual(getCallEnd(call))
+      })
+      expect(times).toEqual(times.toSorted((a, b) => a - b))
+    }),
+  )
+})
+
+test('numbers the points separately per key', () => {
+  const calls = [
+    createHistoryCall('a', 'p', 1, 9),
+    createHistoryCall('b', 'q', 2, 8, { key: 'y' }),
+    createHistoryCall('c', 'r', 3, 7),
+  ]
+  const points = getLinearizationPoints(createRegisterHistory(calls), linearizable(['c', 'b', 'a']), 10)
+  expect([...points].map(([id, { ordinal }]) => [id, ordinal])).toEqual([
+    ['c', 1],
+    ['a', 2],
+    ['b', 1],
+  ])
+})
+
+test('an undecided result has no points; a violation has points for its longest order', () => {
+  const calls = [
+    createHistoryCall('a', 'p', 1, 2),
+    createHistoryCall('b', 'p', 3, 4),
+    createHistoryCall('c', 'p', 5, 6),
+  ]
+  const refuted: LinearizabilityResult = {
+    holds: false,
+    why: '',
+    key: 'x',
+    culprit: 'c',
+    part: ['b', 'c'],
+    order: ['a', 'b'],
+    places: [],
+  }
+  expect(getLinearizationPoints(createRegisterHistory(calls), { holds: null, why: '' }, 9).size).toBe(0)
+  expect([...getLinearizationPoints(createRegisterHistory(calls), refuted, 9).keys()]).toEqual(['a', 'b'])
+  expect(calls.map(({ id }) => getCounterexampleRole(id, refuted))).toEqual(['aside', 'part', 'culprit'])
+  expect(getCounterexampleRole('a', linearizable(['a']))).toBe('plain')
+})

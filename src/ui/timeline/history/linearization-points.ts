@@ -1,0 +1,48 @@
+import { groupBy } from '../../../lib/lists.ts'
+import type { Call, History } from '../../../core/checkers/history.ts'
+import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
+import { getCallEnd, getCallStart } from './history-layout.ts'
+
+/** The instant at which a call appears to take effect, and its 1-based position among calls on its key. */
+export interface LinearizationPoint {
+  readonly at: number
+  readonly ordinal: number
+}
+
+/** A call's role: the `culprit` fits no valid order, `part` is in the minimal counterexample, `aside` is outside it. */
+export type CounterexampleRole = 'culprit' | 'part' | 'aside' | 'plain'
+
+export function getCounterexampleRole(id: string, result: LinearizabilityResult | undefined): CounterexampleRole {
+  if (result?.holds !== false) return 'plain'
+  if (id === result.culprit) return 'culprit'
+  return result.part.includes(id) ? 'part' : 'aside'
+}
+
+/**
+ * Places a linearization point inside each call, in the checker's order per key. Each point is midway between its
+ * earliest and latest valid position, to spread the points out.
+ */
+export function getLinearizationPoints(
+  { calls }: History,
+  result: LinearizabilityResult | undefined,
+  endAt: number,
+): ReadonlyMap<string, LinearizationPoint> {
+  if (!result || result.holds === null) return new Map()
+  const byId = new Map(calls.map((call) => [call.id, call]))
+  const ordered = result.order.flatMap((id) => byId.get(id) ?? [])
+  return new Map(
+    [...groupBy(ordered, ({ key }) => key).values()].flatMap((keyCalls) => getPointsForKey(keyCalls, endAt)),
+  )
+}
+
+function getPointsForKey(calls: readonly Call[], endAt: number): readonly (readonly [string, LinearizationPoint])[] {
+  const earliest: number[] = []
+  for (const call of calls) earliest.push(Math.max(earliest.at(-1) ?? -Infinity, getCallStart(call)))
+  const latest: number[] = []
+  for (const call of calls.toReversed()) latest.push(Math.min(latest.at(-1) ?? endAt, getCallEnd(call)))
+  latest.reverse()
+  return calls.map(({ id }, i) => {
+    const from = earliest[i] ?? endAt
+    return [id, { at: (from + Math.max(from, latest[i] ?? endAt)) / 2, ordinal: i + 1 }]
+  })
+}

@@ -1,0 +1,141 @@
+import { useMemo, useRef, useEffect, useState } from 'react'
+import { flushSync } from 'react-dom'
+import { scaleLinear } from 'd3-scale'
+import { useLargeText } from '../../state/useLargeText.ts'
+import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
+import { useUi } from '../../state/ui-store.ts'
+import { usePlayerState, usePlayer } from '../../state/usePlayer.ts'
+import type { Moment } from '../../../core/engine/timeline.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { getHiddenNodes, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { useElementSize } from '../pane/useTimePane.ts'
+import { subscribeThrottled } from '../../state/throttled-subscribe.ts'
+import { useLaneDiff } from '../counterfactual/useCounterfactual.ts'
+import { getPlaybackFrontier } from '../playback-frontier.ts'
+import { AxisRow } from './AxisRow.tsx'
+import { groupLanesToFit } from './group-lanes.ts'
+import { CounterfactualLanes } from './CounterfactualLanes.tsx'
+import { LaneBands } from './LaneBands.tsx'
+import { LaneMarkers } from './LaneMarkers.tsx'
+import { Playhead, UnplayedCover } from './Playhead.tsx'
+import { LARGE_LANE_SIZES, getMaxLanes, getLaneLayout, COMPACT_LANE_SIZES, DEFAULT_LANE_SIZES } from './lane-layout.ts'
+import { buildLanes, type LanesModel } from './build-lanes.ts'
+import './lanes.css'
+
+const COMPACT_QUERY = '(max-width: 999px)'
+
+export function TimelineLanes() {
+  const { run, lanes: model } = useLanes()
+  const diff = useLaneDiff(run)
+  const { loop } = usePlayerState()
+  const selected = useUi(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
+  const containerRef = useRef<HTMLDivElement>(null)
+  const { width, height } = useElementSize(containerRef)
+  const isLarge = useLargeText()
+  const isCompact = useMediaQuery(COMPACT_QUERY)
+  const sizes = isCompact ? COMPACT_LANE_SIZES : isLarge ? LARGE_LANE_SIZES : DEFAULT_LANE_SIZES
+  const { plan } = run
+  const lanes = groupLanesToFit(model.lanes, getMaxLanes(sizes, height))
+  const rowOf = (node: string | undefined) => lanes.findIndex(({ nodes }) => nodes.some((id) => id === node))
+  const layout = getLaneLayout(sizes, lanes.length, height)
+  // Clamped, so that intervals ending at `Infinity` reach the right edge.
+  const x = useMemo(() => scaleLinear().domain([0, plan.endsAt]).range([0, width]).clamp(true), [plan.endsAt, width])
+  return (
+    <div ref={containerRef} className="lanes" aria-hidden="true">
+      {width > 0 && (
+        <>
+          <ul className="lanes-names">
+            {lanes.map(({ node, nodes, name }, i) => (
+              <li
+                key={node}
+                className={nodes.some((id) => id === selected) ? 'lanes-selected' : ''}
+                style={{ top: layout.yOf(i) }}
+              >
+                {name}
+              </li>
+            ))}
+          </ul>
+          <div className="lanes-seen">
+            <svg width={width} height={height}>
+              {model.partitions.map(({ startedBy, from, to }) => (
+                <rect
+                  key={startedBy}
+                  className="lanes-parted"
+                  x={x(from)}
+                  width={x(to) - x(from)}
+                  y={layout.top}
+                  height={layout.bottom - layout.top}
+                />
+              ))}
+              {lanes.map((lane, i) => (
+                <LaneBands key={lane.node} {...{ lane, x, sizes }} y={layout.yOf(i)} />
+              ))}
+              {model.violations.map(({ at, node, rival }) => {
+                if (!rival) return null
+                const [from, to] = [layout.yOf(rowOf(node)), layout.yOf(rowOf(rival.with))]
+                return (
+                  <rect
+                    key={`${node}${at}`}
+                    className="lanes-feud"
+                    x={x(at)}
+                    width={Math.max(3, x(rival.to) - x(at))}
+                    y={Math.min(from, to)}
+                    height={Math.abs(to - from)}
+                  />
+                )
+              })}
+            </svg>
+            <UnplayedCover lanes={lanes} yOf={layout.yOf} bandHeight={sizes.bandHeight} />
+          </div>
+          {diff && <CounterfactualLanes {...{ plan, diff, x, rowOf, layout, sizes, width, height }} />}
+          <LaneMarkers {...{ plan, model, rowOf, x, layout, sizes, width, height }} />
+          <AxisRow {...{ x, plan, loop, width }} tickGap={sizes.tickGap} y={layout.bottom} />
+          <Playhead top={layout.top} bottom={layout.bottom} />
+        </>
+      )}
+    </div>
+  )
+}
+
+interface LanesSnapshot {
+  readonly run: Run
+  readonly frontier: Moment
+  readonly isOutcomeHidden: boolean
+  readonly lanes: LanesModel
+}
+
+function useLanes(): LanesSnapshot {
+  const player = usePlayer()
+  const [snapshot, setSnapshot] = useState(() => getSnapshot(player))
+  const last = useRef(snapshot)
+  useEffect(() => {
+    const update = () => {
+      last.current = getSnapshot(player, last.current)
+      return () => setSnapshot(last.current)
+    }
+    update()()
+    return subscribeThrottled(player, update, flushSync)
+  }, [player])
+  return snapshot
+}
+
+/** Returns `previous` if nothing has changed, to avoid a re-render. */
+function getSnapshot(player: Player, previous?: LanesSnapshot): LanesSnapshot {
+  const run = player.run()
+  const frontier = getPlaybackFrontier(player)
+  const hideOutcome = isOutcomeHidden(player)
+  const isSame =
+    previous?.run === run &&
+    previous.isOutcomeHidden === hideOutcome &&
+    previous.frontier.step === frontier.step &&
+    previous.frontier.at === frontier.at
+  return isSame
+    ? previous
+    : {
+        run,
+        frontier,
+        isOutcomeHidden: hideOutcome,
+        lanes: buildLanes(run, frontier, hideOutcome, getHiddenNodes(player, frontier.at)),
+      }
+}

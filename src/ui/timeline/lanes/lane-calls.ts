@@ -1,0 +1,78 @@
+import type { DurabilityByWrite } from '../../../core/checkers/write-status.ts'
+import { createOpKindLookup, observesState } from '../../../core/checkers/operations.ts'
+import type { Evidence, Verdict } from '../../../core/checkers/verdict.ts'
+import type { OpSemantics, Micros } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import { wasAwaited, type OperationRecord, type World } from '../../../core/engine/world.ts'
+import { getMedianServerDelay } from '../../../view-model/scene/median-delay.ts'
+import { isNegativeResponse } from '../../../view-model/scene/format-requests.ts'
+
+/** Status of a call. `bad`: its write is lost or at risk, or it violated a guarantee. `none`: rejected or unknown. */
+type CallStatus = 'ok' | 'bad' | 'none' | 'waits'
+
+/** A client's call as shown on its lane. */
+export interface LaneCall {
+  readonly op: string
+  readonly from: Micros
+  /** Time of the response or timeout; `Infinity` while pending. */
+  readonly to: Micros
+  readonly status: CallStatus
+}
+
+interface CallContext {
+  readonly writeStatuses: DurabilityByWrite
+  readonly violated: readonly Pick<Verdict, 'evidence'>[]
+  /** If true, no call is marked `bad`, so as not to spoil an unanswered question. */
+  readonly isOutcomeHidden: boolean
+}
+
+/** Returns each client's calls, ordered by end time. A late response is listed in addition to its timeout. */
+export function getLaneCalls(
+  plan: Plan,
+  { at, operations }: World,
+  context: CallContext,
+): ReadonlyMap<string, readonly LaneCall[]> {
+  const getSemantics = createOpKindLookup(plan.protocol)
+  // A write gets one round trip to replicate before it is shown as at risk.
+  const settledBefore = at - 2 * getMedianServerDelay(plan)
+  const observations = operations.filter(
+    (record) => !context.writeStatuses.has(record.op.id) || observesState(getSemantics(record)),
+  )
+  const violating = new Set(context.violated.flatMap(({ evidence }) => findViolatingOps(evidence, observations)))
+  const isBad = ({ op, returnedAt = at }: OperationRecord): boolean => {
+    if (context.isOutcomeHidden) return false
+    const writeStatus = context.writeStatuses.get(op.id)?.fate
+    return violating.has(op.id) || writeStatus === 'lost' || (writeStatus === 'atRisk' && returnedAt <= settledBefore)
+  }
+  const calls = new Map<string, LaneCall[]>()
+  for (const record of operations) {
+    const { op, client, calledAt, returnedAt = Infinity, outcome, late } = record
+    const semantics = getSemantics(record)
+    const response = getResponseStatus(record, semantics)
+    const status = outcome === 'open' ? 'waits' : response === 'ok' && isBad(record) ? 'bad' : response
+    const clientCalls = calls.get(client) ?? []
+    calls.set(client, clientCalls)
+    // A call that the client did not wait for has no timeout to show.
+    if (!late || wasAwaited(record)) clientCalls.push({ op: op.id, from: calledAt, to: returnedAt, status })
+    if (late) clientCalls.push({ op: op.id, from: late.at, to: late.at, status: getResponseStatus(late, semantics) })
+  }
+  return new Map([...calls].map(([client, clientCalls]) => [client, clientCalls.toSorted((a, b) => a.to - b.to)]))
+}
+
+const getResponseStatus = (
+  response: Pick<OperationRecord, 'outcome' | 'value'>,
+  semantics: OpSemantics | undefined,
+): 'ok' | 'none' => (response.outcome === 'ok' && !isNegativeResponse(response, semantics) ? 'ok' : 'none')
+
+/**
+ * Returns the operation whose response caused the violation, or all operations in the evidence if none did. The other
+ * operations were correct, and plain writes are marked by their write status instead.
+ */
+function findViolatingOps(
+  { operations = [], trace }: Evidence,
+  observations: readonly OperationRecord[],
+): readonly string[] {
+  const named = observations.filter(({ op }) => operations.includes(op.id))
+  const culprits = named.filter(({ returnId }) => returnId === trace)
+  return (culprits.length > 0 ? culprits : named).map(({ op }) => op.id)
+}

@@ -1,0 +1,33 @@
+import { groupBy } from '../../../lib/lists.ts'
+import type { Micros, NodeId, Protocol } from '../../../core/engine/protocol.ts'
+import { toIntervals, type RoleChange } from '../../../core/engine/role-history.ts'
+
+/** An interval of a server's lane with a single role. `leads` means leader and `stands` means candidate. */
+export interface RoleBand {
+  readonly from: Micros
+  /** `Infinity` if the interval has not ended. */
+  readonly to: Micros
+  readonly role: 'leads' | 'stands' | 'up' | 'paused' | 'down'
+}
+
+/** Returns each node's role bands, oldest first. */
+export function getRoleBands(
+  changes: readonly RoleChange[],
+  { leaderTitle }: Protocol,
+): ReadonlyMap<NodeId, readonly RoleBand[]> {
+  const roleOf = ({ up, kind }: RoleChange): RoleBand['role'] => {
+    if (up !== 'up') return up
+    if (kind === 'leader') return 'leads'
+    // In protocols without elections, the `candidate` style has another meaning.
+    return kind === 'candidate' && leaderTitle !== null ? 'stands' : 'up'
+  }
+  return new Map(
+    [...groupBy(changes, ({ node }) => node)].map(([node, nodeChanges]) => [
+      node,
+      toIntervals(
+        nodeChanges.map((change) => ({ from: change.at, role: roleOf(change) })),
+        (a, b) => a.role === b.role,
+      ),
+    ]),
+  )
+}

@@ -1,0 +1,73 @@
+import type { DurabilityByWrite } from '../../../core/checkers/write-status.ts'
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { TraceEvent } from '../../../core/engine/trace.ts'
+import type { World } from '../../../core/engine/world.ts'
+import type { DisplayVerdict } from '../../../view-model/narration/run-status.ts'
+import type { RoleBand } from './role-bands.ts'
+
+/** A violated guarantee, drawn as an octagon on the lane of the responsible node. */
+export interface ViolationMark {
+  readonly at: Micros
+  readonly node: NodeId
+  /** If two nodes are leader at once: the other leader, and when the overlap ends. */
+  readonly rival?: { readonly with: NodeId; readonly to: Micros }
+}
+
+interface ViolationInput {
+  readonly violated: readonly DisplayVerdict[]
+  readonly trace: readonly TraceEvent[]
+  readonly world: World
+  readonly writeStatuses: DurabilityByWrite
+  readonly bands: ReadonlyMap<NodeId, readonly RoleBand[]>
+}
+
+/** Returns one mark per node and time, even if several guarantees were violated there. */
+export function getViolationMarks(input: ViolationInput): readonly ViolationMark[] {
+  const others = input.violated.filter(({ check }) => check !== 'acked-writes-survive')
+  const all = [...others.flatMap((verdict) => getVerdictMarks(verdict, input)), ...getLostWriteMarks(input)]
+  const first = new Map<string, ViolationMark>()
+  for (const mark of all) {
+    const key = `${mark.node} ${mark.at}`
+    const existing = first.get(key)
+    if (!existing?.rival) first.set(key, mark)
+  }
+  return [...first.values()].toSorted((a, b) => a.at - b.at)
+}
+
+/** Marks the client if the evidence names an operation, and otherwise the server that caused the violation. */
+function getVerdictMarks({ since, evidence }: DisplayVerdict, input: ViolationInput): readonly ViolationMark[] {
+  const { operations = [], nodes = [], trace } = evidence
+  const [op] = operations
+  const client = input.world.operations.find((record) => record.op.id === op)?.client
+  if (since === undefined) return []
+  if (client !== undefined) return [{ at: since, node: client }]
+  const event = input.trace[trace ?? -1]
+  const culprit = event && 'node' in event && nodes.includes(event.node) ? event.node : nodes.at(-1)
+  if (culprit === undefined) return []
+  const rival = nodes
+    .filter((node) => node !== culprit)
+    .flatMap((node) => findRivalLeader(node, culprit, since, input.bands))[0]
+  return [{ at: since, node: culprit, ...(rival && { rival }) }]
+}
+
+function findRivalLeader(
+  rival: NodeId,
+  culprit: NodeId,
+  since: Micros,
+  bands: ViolationInput['bands'],
+): ViolationMark['rival'][] {
+  const leaderBands = [rival, culprit].map((node) =>
+    bands.get(node)?.find(({ from, to, role }) => role === 'leads' && from <= since && since < to),
+  )
+  const [rivalBand, culpritBand] = leaderBands
+  return rivalBand && culpritBand ? [{ with: rival, to: Math.min(rivalBand.to, culpritBand.to) }] : []
+}
+
+function getLostWriteMarks({ world, writeStatuses }: ViolationInput): readonly ViolationMark[] {
+  const first = new Map<NodeId, Micros>()
+  for (const { op, client } of world.operations) {
+    const lostAt = writeStatuses.get(op.id)?.lostAt
+    if (lostAt !== undefined) first.set(client, Math.min(lostAt, first.get(client) ?? Infinity))
+  }
+  return [...first].map(([node, at]) => ({ at, node }))
+}

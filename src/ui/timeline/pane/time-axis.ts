@@ -1,0 +1,131 @@
+import type { FaultBand } from '../../../core/checkers/history.ts'
+
+/** Layout of a time axis. Times are in the data's own unit; `scale` converts them to pixels. */
+
+export type AxisExtent = readonly [from: number, to: number]
+
+/** Dimensions of a time pane, in pixels. */
+export interface PaneSizes {
+  readonly labelWidth: number
+  readonly axisHeight: number
+  /** Height of one line of fault labels. */
+  readonly bandHeight: number
+  readonly charWidth: number
+  readonly fontSize: number
+}
+
+export const DEFAULT_PANE_SIZES: PaneSizes = {
+  labelWidth: 88,
+  axisHeight: 22,
+  bandHeight: 20,
+  charWidth: 7.5,
+  fontSize: 13,
+}
+export const LARGE_PANE_SIZES: PaneSizes = {
+  labelWidth: 100,
+  axisHeight: 30,
+  bandHeight: 28,
+  charWidth: 11,
+  fontSize: 20,
+}
+
+export interface PaneViewport {
+  readonly width: number
+  readonly height: number
+  readonly left: number
+  readonly top: number
+}
+
+/** Scroll offsets are rounded down to this step, so that most scroll events cause no re-render. */
+const SCROLL_STEP_PX = 200
+export const quantizeScroll = (px: number): number => Math.floor(px / SCROLL_STEP_PX) * SCROLL_STEP_PX
+
+export interface AxisWindow {
+  /** Pixels per time unit. */
+  readonly scale: number
+  /** The time at the start of the axis. */
+  readonly origin: number
+  /** In pixels from `origin`. */
+  readonly left: number
+  readonly right: number
+}
+
+/** Extra width rendered on each side of the viewport, so that scrolling shows no blank area. */
+const OVERSCAN_PX = 400
+
+/** Returns the range of the axis to render. At zoom 1 the whole extent fits beside the labels. */
+export function getAxisWindow([origin, end]: AxisExtent, view: PaneViewport, labelWidth: number, zoom: number) {
+  const visibleWidth = Math.max(1, view.width - labelWidth)
+  const width = visibleWidth * zoom
+  return {
+    origin,
+    scale: width / (end - origin),
+    left: Math.max(0, view.left - OVERSCAN_PX),
+    // Render nothing until the viewport is measured: at that scale, a few pixels would span many runs.
+    right: view.width === 0 ? 0 : Math.min(width, view.left + visibleWidth + OVERSCAN_PX),
+    visibleWidth,
+    width,
+    /** An x that is always in view, where labels of intervals that began off screen are repeated. */
+    repeatLabelX: view.left === 0 ? 0 : view.left + SCROLL_STEP_PX,
+  }
+}
+
+const MIN_TICK_GAP_PX = 88
+
+export function getAxisTicks(
+  { scale, origin, left, right }: AxisWindow,
+  minGapPx = MIN_TICK_GAP_PX,
+): readonly number[] {
+  const interval = getTickInterval(scale, minGapPx)
+  const first = Math.ceil((origin + Math.max(0, left) / scale) / interval)
+  const last = Math.floor((origin + right / scale) / interval)
+  return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => (first + i) * interval)
+}
+
+export function getTickInterval(scale: number, minGapPx = MIN_TICK_GAP_PX): number {
+  const min = minGapPx / scale
+  const decade = 10 ** Math.floor(Math.log10(min))
+  return Math.max(1, decade * ([1, 2, 5].find((factor) => factor * decade >= min) ?? 10))
+}
+
+export interface RowSizes extends PaneSizes {
+  readonly spacingRange: readonly [least: number, most: number]
+}
+
+/** Returns the row spacing and total height for a pane. `reservedPx` is the height used by other content. */
+export function fitRows(
+  { axisHeight, spacingRange: [min, max] }: RowSizes,
+  rows: number,
+  height: number,
+  reservedPx = 0,
+) {
+  const fixedHeight = reservedPx + axisHeight
+  const laneSpacing = Math.max(min, Math.min(max, Math.floor((height - fixedHeight) / Math.max(1, rows))))
+  return { laneSpacing, height: rows * laneSpacing + fixedHeight, preferredHeight: rows * max + fixedHeight }
+}
+
+const MAX_LABEL_LINES = 2
+
+/** Assigns each fault's label to the first free line. If all `max` are taken, uses the one that is free soonest. */
+export function assignFaultLabelLines(
+  faults: readonly FaultBand[],
+  scale: number,
+  charWidth: number,
+  max = MAX_LABEL_LINES,
+): readonly number[] {
+  const lines: { readonly labelEnd: number; readonly end: number }[] = []
+  return faults.map(({ from, to, text }) => {
+    const free = lines.findIndex(({ labelEnd, end }) => Math.max(labelEnd, end) <= from)
+    const earliestEnd = Math.min(...lines.map(({ labelEnd }) => labelEnd))
+    const fallback = lines.length < max ? lines.length : lines.findIndex(({ labelEnd }) => labelEnd === earliestEnd)
+    const line = free < 0 ? fallback : free
+    const end = Math.max(to, lines[line]?.end ?? 0)
+    lines[line] = { labelEnd: from + (text.length * charWidth + 24) / scale, end }
+    return line
+  })
+}
+
+const TOP_PADDING_PX = 6
+
+export const getFaultHeaderHeight = (lines: readonly number[], { bandHeight }: PaneSizes, minLines: number): number =>
+  TOP_PADDING_PX + bandHeight * Math.max(minLines, ...lines.map((line) => line + 1))

@@ -1,0 +1,15 @@
+import type { Plan } from '../../../core/engine/plan.ts'
+import { getMedianServerDelay } from '../../../view-model/scene/median-delay.ts'
+import { LARGE_PANE_SIZES, DEFAULT_PANE_SIZES, type RowSizes } from '../pane/time-axis.ts'
+
+export const DEFAULT_DIAGRAM_SIZES: RowSizes = { ...DEFAULT_PANE_SIZES, spacingRange: [20, 46] }
+export const LARGE_DIAGRAM_SIZES: RowSizes = { ...LARGE_PANE_SIZES, spacingRange: [30, 56] }
+
+/** Minimum width of a message arrow for its slant to be visible. */
+const MIN_HOP_PX = 12
+
+/** Returns the smallest power-of-two zoom at which a typical message arrow is `MIN_HOP_PX` wide. */
+export function getLegibleDiagramZoom(plan: Plan, width: number): number {
+  const hopPx = (getMedianServerDelay(plan) * width) / plan.endsAt
+  return hopPx > 0 && hopPx < MIN_HOP_PX ? 2 ** Math.ceil(Math.log2(MIN_HOP_PX / hopPx)) : 1
+}

@@ -1,0 +1,49 @@
+import { textWidth } from '../../stage/draw/text-measure.ts'
+import type { TextStyle, DiagramPen } from './diagram-pen.ts'
+import { rectsOverlap, type Point, type Rect } from '../../../view-model/scene/layout/geometry.ts'
+
+interface Label {
+  readonly text: string
+  readonly at: Point
+  readonly style: TextStyle
+  readonly opacity: number
+}
+
+/** Places labels so that they do not overlap. Earlier labels take priority. */
+export class LabelPlacer {
+  private readonly labels: Label[] = []
+  private readonly taken: Rect[] = []
+
+  /** Places a label at the first free candidate position. Returns false if none is free. */
+  place(text: string, candidates: readonly Point[], style: TextStyle, opacity = 1): boolean {
+    const width = textWidth(text, style.fontSize)
+    const at = candidates.find((point) => this.isFree(getLabelRect(point, width, style.fontSize)))
+    if (!at) return false
+    this.taken.push(getLabelRect(at, width, style.fontSize))
+    this.labels.push({ text, at, style, opacity })
+    return true
+  }
+
+  /** Draws the labels that extend past `dirtyX`. The others are already on the canvas. */
+  draw(pen: DiagramPen, dirtyX: number): void {
+    for (const { text, at, style, opacity } of this.labels) {
+      if (at.x + textWidth(text, style.fontSize) + PADDING_PX < dirtyX) continue
+      pen.setOpacity(opacity)
+      pen.text(text, at, style)
+    }
+    pen.setOpacity(1)
+  }
+
+  private isFree(rect: Rect): boolean {
+    return this.taken.every((other) => !rectsOverlap(other, rect))
+  }
+}
+
+const PADDING_PX = 4
+
+const getLabelRect = ({ x, y }: Point, width: number, fontSize: number): Rect => ({
+  left: x - PADDING_PX,
+  right: x + width + PADDING_PX,
+  top: y - fontSize * 0.8,
+  bottom: y + fontSize * 0.25,
+})

@@ -1,0 +1,82 @@
+import { isSelfCrash, type TraceEvent } from '../../../core/engine/trace.ts'
+import { formatRequest } from '../../../view-model/scene/format-requests.ts'
+import type { Point } from '../../../view-model/scene/layout/geometry.ts'
+import { getLaneY } from '../../../view-model/scene/spacetime/coordinates.ts'
+import type { LabelPlacer } from './label-placer.ts'
+import type { DiagramPen } from './diagram-pen.ts'
+import { FADED_OPACITY, getGlyphScale, type PaintInput } from './paint-input.ts'
+import { strings } from './strings.ts'
+
+export function paintNodeEvents(pen: DiagramPen, input: PaintInput, labels: LabelPlacer): void {
+  const { model, coords, cone, palette, writeRisks, dirtyX, isDense } = input
+  const { scale, right } = coords
+  // The label of a lost write can extend into the dirty area from far to its left.
+  const left = writeRisks.size > 0 ? coords.left : dirtyX
+  for (const { event, node } of model.marksBetween((left - 20) / scale, (right + 20) / scale)) {
+    const y = getLaneY(coords, node)
+    if (y === undefined || event.at > input.now) continue
+    if (isDense && !isImportant(event, input)) continue
+    const relation = cone?.relationOf(event.id)
+    const at = { x: event.at * scale, y }
+    pen.setOpacity(relation === 'concurrent' ? FADED_OPACITY : 1)
+    paintEvent(pen, input, event, at, labels)
+    if (cone?.id === event.id) pen.glyph(circle, at, 9, undefined, { color: palette.ink, widthPx: 2.5 })
+  }
+  pen.setOpacity(1)
+}
+
+function isImportant(event: TraceEvent, { writeRisks, cone }: PaintInput): boolean {
+  if (event.id === cone?.id || event.kind === 'script') return true
+  if (event.kind === 'note') return event.tier === 'surprising'
+  return event.kind === 'return' && writeRisks.has(event.op)
+}
+
+function paintEvent(pen: DiagramPen, input: PaintInput, event: TraceEvent, at: Point, labels: LabelPlacer): void {
+  const { palette, writeRisks, model, fontSize } = input
+  const { bg, ink, client, lost, muted } = palette
+  const unit = getGlyphScale(input)
+  const outline = (color: string) => ({ color, widthPx: 1.75 })
+  switch (event.kind) {
+    case 'timer':
+      return pen.glyph(circle, at, 2.5 * unit, bg, { color: muted, widthPx: 1 })
+    case 'note':
+      if (isSelfCrash(event)) return pen.glyph(cross, at, 5.5 * unit, undefined, { color: ink, widthPx: 3 })
+      return pen.glyph(diamond, at, 4.5 * unit, event.tier === 'surprising' ? ink : bg, outline(ink))
+    case 'call':
+      return pen.glyph(square, at, 4 * unit, client)
+    case 'return': {
+      if (writeRisks.has(event.op) && event.outcome === 'ok') {
+        pen.glyph(octagon, at, 8 * unit, lost, { color: bg, widthPx: 1.5 })
+        const call = model.trace.find((other) => other.kind === 'call' && other.op.id === event.op)
+        if (call?.kind !== 'call') return
+        const text = strings.acknowledged({ request: formatRequest(call.op, model.plan) })
+        const positions = [
+          { x: at.x + 11 * unit, y: at.y - 6 },
+          { x: at.x + 11 * unit, y: at.y + fontSize + 3 },
+        ]
+        labels.place(text, positions, { fontSize, color: lost, weight: 700, halo: bg })
+        return
+      }
+      return pen.glyph(square, at, 4 * unit, bg, outline(event.outcome === 'ok' ? client : muted))
+    }
+    case 'script': {
+      const kind = model.plan.script[event.line]?.do
+      if (kind === 'crash' || kind === 'wipe' || kind === 'remove')
+        return pen.glyph(cross, at, 5.5 * unit, undefined, { color: ink, widthPx: 3 })
+      return pen.glyph(diamond, at, 4.5 * unit, bg, outline(ink))
+    }
+    default:
+  }
+}
+
+/** SVG paths with radius 1, centered on (0, 0). */
+
+const circle = 'M-1,0 a1,1 0 1 0 2,0 a1,1 0 1 0 -2,0'
+
+const square = 'M-1,-1 H1 V1 H-1 Z'
+
+const diamond = 'M0,-1.15 L1.15,0 L0,1.15 L-1.15,0 Z'
+
+const cross = 'M-1,-1 L1,1 M-1,1 L1,-1'
+
+const octagon = 'M-0.41,-1 H0.41 L1,-0.41 V0.41 L0.41,1 H-0.41 L-1,0.41 V-0.41 Z'

@@ -1,0 +1,49 @@
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
+import type { DiagramCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
+import type { WriteRisks } from '../../../view-model/scene/node-storage.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import type { AtRiskWritesCache } from '../../state/at-risk-writes.ts'
+import { getPlaybackFrontier } from '../playback-frontier.ts'
+import type { DiagramPalette } from './palette.ts'
+
+export interface PaintInput {
+  readonly model: DiagramModel
+  /** Events after this time are not drawn. */
+  readonly now: Micros
+  readonly coords: DiagramCoordinates
+  /** Left edge of the area to repaint, in pixels. */
+  readonly dirtyX: number
+  readonly palette: DiagramPalette
+  /** True if so many messages are in view that only important events get a glyph. */
+  readonly isDense: boolean
+  readonly fontSize: number
+  /** The selected event's causal past and future. Concurrent events are faded. */
+  readonly cone: CausalCone | undefined
+  readonly writeRisks: WriteRisks
+}
+
+const DENSE_MESSAGES_PER_PX = 1.2
+
+export function createPaintInput(
+  player: Player,
+  atRisk: AtRiskWritesCache,
+  base: Pick<PaintInput, 'model' | 'coords' | 'palette' | 'fontSize' | 'cone'>,
+): PaintInput {
+  const { left, right, scale } = base.coords
+  const inView = base.model.arrows.between(left / scale, right / scale)
+  return {
+    ...base,
+    now: getPlaybackFrontier(player).at,
+    dirtyX: left,
+    isDense: inView.length > (right - left) * DENSE_MESSAGES_PER_PX,
+    writeRisks: atRisk.get(),
+  }
+}
+
+/** Returns the scale for glyphs: 1 at a 13 px font, and less if the lanes are close together. */
+export const getGlyphScale = ({ fontSize, coords }: PaintInput): number =>
+  Math.min(fontSize / 13, coords.laneSpacing / 26)
+
+export const FADED_OPACITY = 0.16

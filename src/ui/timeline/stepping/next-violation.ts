@@ -1,0 +1,65 @@
+import type { Verdict } from '../../../core/checkers/verdict.ts'
+import type { Moment } from '../../../core/engine/timeline.ts'
+import {
+  isMomentAfter,
+  findNextMoment,
+  findPreviousMoment,
+  getQuietPeriodUs,
+  findNextQuietMoment,
+} from '../../../runtime/player/stepping.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { verdictsAt } from '../../../runtime/verdicts.ts'
+import { runInterruptibly } from '../../state/time-slicing.ts'
+
+/** Returns the next moment at which another guarantee is violated, if any. Simulates the run to its end. */
+export function findNextViolation(run: Run, now: Moment): Moment | undefined {
+  const { timeline, plan } = run
+  timeline.advanceTo(plan.endsAt)
+  return findViolationsBetween(run, now, timeline.momentAt(plan.endsAt))[0]
+}
+
+/** Returns the next quiet moment, or a violation that occurs before the end of its quiet period. */
+export function findNextQuietOrViolation(run: Run, now: Moment): Moment | undefined {
+  const { timeline, plan } = run
+  const quiet = findNextQuietMoment(timeline, now)
+  if (!quiet) return findNextViolation(run, now)
+  return findViolationsBetween(run, now, timeline.momentAt(quiet.at + getQuietPeriodUs(plan)))[0] ?? quiet
+}
+
+/** Steps to the next or previous significant event, stopping at any violation on the way. */
+export const stepSignificant = (player: Player, direction: 1 | -1): void =>
+  runInterruptibly(() => stepNow(player, direction))
+
+function stepNow(player: Player, direction: 1 | -1): void {
+  const run = player.run()
+  const { timeline } = run
+  const { moment: now, at } = player.getState()
+  const event =
+    direction === 1
+      ? (findNextMoment(timeline, now, 'significant') ?? timeline.frontier)
+      : (findPreviousMoment(timeline, at, now, 'significant') ?? START)
+  const [first, last] = direction === 1 ? [now, event] : [event, now]
+  const between = findViolationsBetween(run, first, last).filter((violation) => isMomentAfter(last, violation))
+  const violation = between.at(direction === 1 ? 0 : -1)
+  if (violation) player.seekToMoment(violation)
+  else player.stepSignificant(direction)
+}
+
+const START: Moment = { at: 0, step: 0 }
+
+/** Returns the moments at which guarantees that hold at `from` become violated. */
+function findViolationsBetween(run: Run, from: Moment, to: Moment): readonly Moment[] {
+  const before = new Set(violationsAt(run, from).map(({ check }) => check))
+  const isNew = ({ check }: Verdict) => !before.has(check)
+  const times = violationsAt(run, to)
+    .filter(isNew)
+    .map(({ at = to.at }) => at)
+  return [...new Set(times)]
+    .toSorted((a, b) => a - b)
+    .map((at) => run.timeline.momentAt(at))
+    .filter((moment) => violationsAt(run, moment).some(isNew))
+}
+
+const violationsAt = (run: Run, moment: Moment): readonly Verdict[] =>
+  verdictsAt(run, moment).filter(({ holds }) => holds === false)

@@ -1,0 +1,113 @@
+import { useRef, type ReactNode } from 'react'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
+import { Button } from '../../components/Button.tsx'
+import { Icon } from '../../components/Icon.tsx'
+import { lazyComponent } from '../../components/lazy-component.tsx'
+import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
+import { useUi } from '../../state/ui-store.ts'
+import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
+import { stepSignificant } from '../stepping/next-violation.ts'
+import { usePlayheadEffect } from '../usePlayheadEffect.ts'
+import { TimeViewSwitch } from '../views/TimeViewSwitch.tsx'
+import { Scrubber } from './Scrubber.tsx'
+import { TimeTools } from './TimeTools.tsx'
+import { strings } from './strings.ts'
+import './transport.css'
+
+const InlineTimeView = lazyComponent(() => import('../views/TimeViews.tsx'), 'InlineTimeView')
+const ExpandedTimeView = lazyComponent(() => import('../views/TimeViews.tsx'), 'ExpandedTimeView')
+
+/** On narrower screens, timeline views open over the stage instead of inline. */
+const WIDE_QUERY = '(min-width: 1000px)'
+
+/** Playback controls and the timeline. `children` go into the time tools; `title` names the run in a comparison. */
+export function PlaybackBar({ children, title }: { children?: ReactNode; title?: ReactNode }) {
+  const player = usePlayer()
+  const { status } = usePlayerState()
+  const isPlaying = status === 'playing'
+  const view = useUi((ui) => ui.timeView)
+  const isExpanded = useUi((ui) => ui.isTimeViewExpanded)
+  const isInline = useMediaQuery(WIDE_QUERY) && !isExpanded && view !== 'lanes'
+  return (
+    <section
+      aria-label={strings.transport()}
+      // Time runs left to right in every locale, as in media players.
+      dir="ltr"
+      className="page-timeline timeline"
+    >
+      {title}
+      <div className="timeline-controls">
+        <div className="timeline-play">
+          <Button
+            variant="bare"
+            className="timeline-step"
+            aria-label={strings.previousEvent()}
+            onClick={() => stepSignificant(player, -1)}
+          >
+            <Icon name="back" size={22} />
+          </Button>
+          <button
+            type="button"
+            aria-label={isPlaying ? strings.pause() : strings.play()}
+            onClick={() => player.toggle()}
+            className="timeline-toggle"
+          >
+            <Icon name={isPlaying ? 'pause' : 'play'} size={28} />
+          </button>
+          <Button
+            variant="bare"
+            className="timeline-step"
+            aria-label={strings.nextEvent()}
+            onClick={() => stepSignificant(player, 1)}
+          >
+            <Icon name="forward" size={22} />
+          </Button>
+          <TimeTools>{children}</TimeTools>
+        </div>
+        <CurrentTime />
+        <TimeViewSwitch />
+      </div>
+      {isInline && <InlineTimeView view={view} />}
+      <Scrubber isCompact={isInline} />
+      {view !== 'lanes' && !isInline && <ExpandedTimeView view={view} />}
+    </section>
+  )
+}
+
+export function MobilePlaybackControls({ children }: { children: ReactNode }) {
+  const player = usePlayer()
+  const view = useUi((ui) => ui.timeView)
+  return (
+    <section aria-label={strings.moreControls()} dir="ltr" className="flex flex-1 items-center gap-1 laptop:hidden">
+      <Button aria-label={strings.previousEvent()} onClick={() => stepSignificant(player, -1)}>
+        <Icon name="back" size={22} />
+      </Button>
+      <Button aria-label={strings.nextEvent()} onClick={() => stepSignificant(player, 1)}>
+        <Icon name="forward" size={22} />
+      </Button>
+      {/* The key closes the popover when the view changes, so that it does not cover the new view. */}
+      <TimeTools key={view}>
+        <TimeViewSwitch />
+        {children}
+      </TimeTools>
+    </section>
+  )
+}
+
+/** Shows the playhead's time. Updates the DOM directly, because the time changes on every frame. */
+function CurrentTime() {
+  const player = usePlayer()
+  const text = useRef<HTMLSpanElement>(null)
+  usePlayheadEffect(() => {
+    const textNode = text.current?.firstChild
+    const now = formatTime(player.getState().at, player.run().plan)
+    if (textNode && textNode.nodeValue !== now) textNode.nodeValue = now
+  })
+  return (
+    <div className="timeline-now">
+      <span ref={text} title={strings.observerTime()}>
+        {formatTime(0, player.run().plan)}
+      </span>
+    </div>
+  )
+}
