@@ -9,60 +9,61 @@ import { Section } from '../../ui/components/Section.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
-import { Checks } from './Checks.tsx'
-import { startFrom } from './choose.ts'
-import { Distribution } from './Distribution.tsx'
-import { Predictions } from './Predictions.tsx'
+import { VerdictBars } from './VerdictBars.tsx'
+import { startCurrentBatch } from './series.ts'
+import { MetricDistribution } from './MetricDistribution.tsx'
+import { PredictionTable } from './PredictionTable.tsx'
 import './many.css'
-import { openRun } from './openRun.ts'
-import { MetricPicker, useReading } from './MetricPicker.tsx'
-import { Setup } from './Setup.tsx'
-import { choose, useMany, type Many, type Series } from './store.ts'
+import { openBatchRun } from './open-run.ts'
+import { MetricPicker, useSelectedMetric } from './MetricPicker.tsx'
+import { BatchForm } from './BatchForm.tsx'
+import { setBatchOptions, useBatchStore, type BatchState, type BatchSeries } from './store.ts'
 import { SweepResults } from './SweepResults.tsx'
-import { strings } from './texts.ts'
-import { counted } from './strings.ts'
+import { strings } from './strings.ts'
+import { pluralParams } from './format.ts'
 
-/** The same scenario under another seed each time: how often does what happens here happen? */
+/** The "Many runs" panel, which runs the scenario with many seeds and shows how often each outcome occurs. */
 export function BatchPanel() {
-  const close = useUi((ui) => ui.openDrawer)
-  const work = useWorkspace()
-  const many = useMany((state) => (state.many?.work === work ? state.many : null))
+  const openDrawer = useUi((ui) => ui.openDrawer)
+  const workspace = useWorkspace()
+  const batch = useBatchStore((state) => (state.batch?.workspace === workspace ? state.batch : null))
   return (
-    <DrawerPanel title={strings.title()} onClose={() => close(null)}>
+    <DrawerPanel title={strings.title()} onClose={() => openDrawer(null)}>
       <div className="many">
-        <Setup isPlaying={many?.status === 'playing'}>
-          {!many && <p className="mb-3 text-14 text-muted">{strings.about()}</p>}
-        </Setup>
-        {many && <Progress many={many} />}
-        {many && (many.sweep || many.series.some(({ outcomes }) => outcomes.length > 0)) && <Results many={many} />}
+        <BatchForm isRunning={batch?.status === 'playing'}>
+          {!batch && <p className="mb-3 text-14 text-muted">{strings.about()}</p>}
+        </BatchForm>
+        {batch && <Progress batch={batch} />}
+        {batch && (batch.sweep || batch.series.some(({ outcomes }) => outcomes.length > 0)) && (
+          <Results batch={batch} />
+        )}
       </div>
     </DrawerPanel>
   )
 }
 
-/** How far it is, and at each quarter for those who do not see it. */
-function Progress({ many }: { many: Many }) {
-  const { done, jobs, failures, trouble } = many
+function Progress({ batch }: { batch: BatchState }) {
+  const { done, total, failures, workerError } = batch
   const [failure] = failures
   return (
     <div className="mt-3 mb-6">
-      <progress aria-label={strings.runsPlayed()} value={done} max={jobs} />
+      <progress aria-label={strings.runsCompleted()} value={done} max={total} />
       <p className="flex justify-between gap-3 text-13 text-muted tabular-nums">
-        <span>{statusText(many)}</span>
-        <span>{paceText(many)}</span>
+        <span>{formatStatus(batch)}</span>
+        <span>{formatThroughput(batch)}</span>
       </p>
-      <output className="sr-only">{heardText(many)}</output>
-      {trouble !== '' && (
+      <output className="sr-only">{getAnnouncement(batch)}</output>
+      {workerError !== '' && (
         <p role="alert" className="mt-2 border-l-[3px] border-lost pl-3 text-14">
-          {trouble}
+          {workerError}
         </p>
       )}
-      {failure && !many.sweep && (
+      {failure && !batch.sweep && (
         <p className="mt-2 border-l-[3px] border-lost pl-3 text-14">
-          {strings.notPlayed({
-            ...counted(failures.length),
+          {strings.runsFailed({
+            ...pluralParams(failures.length),
             seed: failure.seed,
-            why: translate(failure.why),
+            why: translate(failure.reason),
           })}
         </p>
       )}
@@ -70,92 +71,99 @@ function Progress({ many }: { many: Many }) {
   )
 }
 
-function statusText({ status, done, jobs }: Many): string {
-  if (status === 'done') return strings.runs(counted(done))
-  return strings[status]({ done: formatNumber(done), ...counted(jobs) })
+function formatStatus({ status, done, total }: BatchState): string {
+  if (status === 'done') return strings.runs(pluralParams(done))
+  return strings[status]({ done: formatNumber(done), ...pluralParams(total) })
 }
 
-function paceText({ done, tookMs }: Many): string {
+function formatThroughput({ done, elapsedMs }: BatchState): string {
   if (done === 0) return ''
-  const seconds = tookMs / 1000
-  return strings.pace({ seconds: seconds.toFixed(1), number: formatNumber(Math.round(done / seconds)) })
+  const seconds = elapsedMs / 1000
+  return strings.throughput({ seconds: seconds.toFixed(1), number: formatNumber(Math.round(done / seconds)) })
 }
 
-/** Changes four times only, so that it is heard four times only. */
-function heardText(many: Many): string {
-  if (many.status === 'cancelled' || many.jobs === 0) return statusText(many)
-  const quarters = Math.floor((4 * many.done) / many.jobs)
-  return quarters === 0 ? '' : statusText({ ...many, done: (quarters * many.jobs) / 4 })
+/** Returns the screen reader status, which changes only at each quarter to limit announcements. */
+function getAnnouncement(batch: BatchState): string {
+  if (batch.status === 'cancelled' || batch.total === 0) return formatStatus(batch)
+  const quarters = Math.floor((4 * batch.done) / batch.total)
+  return quarters === 0 ? '' : formatStatus({ ...batch, done: (quarters * batch.total) / 4 })
 }
 
-/** What the runs that are in came to; each of them can be opened. */
-function Results({ many }: { many: Many }) {
-  const { work, series, sweep } = many
-  const names = useMemo(() => getOutcomeColumns(work.protocol, work.origin), [work])
-  const read = useReading(many, names)
+function Results({ batch }: { batch: BatchState }) {
+  const { workspace, series, sweep } = batch
+  const columns = useMemo(() => getOutcomeColumns(workspace.protocol, workspace.origin), [workspace])
+  const selection = useSelectedMetric(batch, columns)
   if (sweep) {
     return (
-      <SweepResults many={many} sweep={sweep} names={names} read={read}>
-        <Alike many={many} />
+      <SweepResults batch={batch} sweep={sweep} columns={columns} selection={selection}>
+        <NoVariationNotice batch={batch} />
       </SweepResults>
     )
   }
   return (
     <>
-      <Alike many={many} />
-      <Worst many={many} />
-      <Checks work={work} series={series} names={names} />
-      <Predictions series={series} names={names} />
-      {read && 'measure' in read.reading && (
-        <Section title={strings.howSpread()}>
-          <MetricPicker {...read} names={names} />
-          <Distribution work={work} series={series} names={names} measure={read.reading.measure} />
+      <NoVariationNotice batch={batch} />
+      <WorstRunButton batch={batch} />
+      <VerdictBars workspace={workspace} series={series} columns={columns} />
+      <PredictionTable series={series} columns={columns} />
+      {selection && 'measure' in selection.metric && (
+        <Section title={strings.distribution()}>
+          <MetricPicker {...selection} columns={columns} />
+          <MetricDistribution
+            workspace={workspace}
+            series={series}
+            columns={columns}
+            measure={selection.metric.measure}
+          />
         </Section>
       )}
     </>
   )
 }
 
-/** Where nothing is left to chance, one run tells everything. */
-function Alike({ many: { work, status, series, sweep } }: { many: Many }) {
-  if (status !== 'done' || series.length === 0 || !series.every(isAlike)) return null
-  const again = () => {
-    choose({ variesDelays: true })
-    startFrom(work)
+/** Offers to add jitter if fixed delays made all runs identical. */
+function NoVariationNotice({ batch: { workspace, status, series, sweep } }: { batch: BatchState }) {
+  if (status !== 'done' || series.length === 0 || !series.every(hasNoVariation)) return null
+  const rerunWithJitter = () => {
+    setBatchOptions({ addJitter: true })
+    startCurrentBatch(workspace)
   }
   return (
     <div className="mb-6 rounded-card border-[1.5px] border-border px-4 pt-3 pb-2">
       <p className="text-14">
-        {sweep ? strings.alikeAtEach() : strings.alike(counted(series[0]?.outcomes.length ?? 0))}
+        {sweep ? strings.identicalAtEachPoint() : strings.identicalRuns(pluralParams(series[0]?.outcomes.length ?? 0))}
       </p>
-      <Button variant="link" className="-ms-1 text-14" onClick={again}>
+      <Button variant="link" className="-ms-1 text-14" onClick={rerunWithJitter}>
         {strings.varyAndRunAgain()}
       </Button>
     </div>
   )
 }
 
-function isAlike({ scenario, outcomes }: Series): boolean {
+function hasNoVariation({ scenario, outcomes }: BatchSeries): boolean {
   const [first] = outcomes
-  const same = String([first?.verdicts, first?.measures])
+  const firstKey = String([first?.verdicts, first?.measures])
   return (
     outcomes.length > 1 &&
     hasFixedDelays(scenario) &&
-    outcomes.every(({ verdicts, measures }) => String([verdicts, measures]) === same)
+    outcomes.every(({ verdicts, measures }) => String([verdicts, measures]) === firstKey)
   )
 }
 
-/** Where some runs are worse than others. */
-function Worst({ many: { work, series } }: { many: Many }) {
-  const [asItIs] = series
-  const found = asItIs && findWorstOutcome(asItIs.outcomes)
-  if (!found || asItIs.outcomes.every(({ verdicts }) => String(verdicts) === String(found.outcome.verdicts)))
-    return null
-  const { outcome, violations: broke } = found
+/** Opens the run with the most violations. Hidden if all runs have the same verdicts. */
+function WorstRunButton({ batch: { workspace, series } }: { batch: BatchState }) {
+  const [base] = series
+  const worst = base && findWorstOutcome(base.outcomes)
+  if (!worst || base.outcomes.every(({ verdicts }) => String(verdicts) === String(worst.outcome.verdicts))) return null
+  const { outcome, violations } = worst
   return (
-    <Button variant="outline" className="mb-6 max-w-full text-14" onClick={() => openRun(work, asItIs, outcome.seed)}>
+    <Button
+      variant="outline"
+      className="mb-6 max-w-full text-14"
+      onClick={() => openBatchRun(workspace, base, outcome.seed)}
+    >
       <ViolationIcon size={20} />
-      {strings.seeTheWorst({ seed: outcome.seed, count: broke })}
+      {strings.openWorst({ seed: outcome.seed, count: violations })}
     </Button>
   )
 }

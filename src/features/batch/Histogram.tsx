@@ -3,67 +3,66 @@ import { useState, type KeyboardEvent } from 'react'
 import { findBinIndex, type HistogramBin } from '../../runtime/batch/histogram.ts'
 import { isCensored, type SampleEntry } from '../../runtime/batch/sample.ts'
 import type { SampleSummary } from '../../runtime/batch/summary.ts'
-import { strings } from './texts.ts'
-import { binText, counted } from './strings.ts'
+import { strings } from './strings.ts'
+import { formatBin, pluralParams } from './format.ts'
 
 interface HistogramProps {
   readonly bins: readonly HistogramBin[]
-  readonly areWhole: boolean
-  /** What is not yet a number lies in no bin. */
-  readonly observed: readonly SampleEntry[]
+  readonly isDiscrete: boolean
+  /** The value of each run. Censored values fall in no bin. */
+  readonly entries: readonly SampleEntry[]
   readonly summary: SampleSummary
-  /** What is published of the mean, if anything. */
   readonly published: number | undefined
-  readonly present: { readonly name: string; readonly seed: number } | undefined
+  readonly currentRun: { readonly name: string; readonly seed: number } | undefined
   readonly onOpen: (seed: number) => void
 }
 
-/** A bar for each bin, as a button as high as the chart: it opens one of its runs. One stop of Tab, arrows among the bars. */
+/** Draws a histogram whose bars are buttons that open a run. It is one tab stop; arrow keys move between bars. */
 export function Histogram({
   bins,
-  areWhole,
-  observed,
+  isDiscrete,
+  entries,
   summary: { median, p95 },
   published,
-  present,
+  currentRun,
   onOpen,
 }: HistogramProps) {
-  const [looked, setLooked] = useState<number | null>(null)
-  const [inTab, setInTab] = useState(0)
-  const seeds = seedsIn(bins, observed)
-  const most = Math.max(...seeds.map(({ length }) => length))
+  const [activeBin, setActiveBin] = useState<number | null>(null)
+  const [tabStop, setTabStop] = useState(0)
+  const seeds = groupSeedsByBin(bins, entries)
+  const maxCount = Math.max(...seeds.map(({ length }) => length))
   const filled = [...seeds.keys()].filter((bin) => seeds[bin]?.length)
-  const axis = axisOf(bins, areWhole)
-  const value = observed.find(({ seed }) => seed === present?.seed)?.amount
-  const textOf = (bin: number) =>
+  const axis = buildHistogramAxis(bins, isDiscrete)
+  const value = entries.find(({ seed }) => seed === currentRun?.seed)?.amount
+  const describeBar = (bin: number) =>
     strings.bar({
-      bin: binText(bins[bin] ?? { from: 0, to: 0 }, areWhole),
-      ...counted(seeds[bin]?.length ?? 0),
+      bin: formatBin(bins[bin] ?? { from: 0, to: 0 }, isDiscrete),
+      ...pluralParams(seeds[bin]?.length ?? 0),
     })
   return (
     <div className="many-chart">
       <div className="many-plot" dir="ltr">
-        {!isCensored(median) && <Mark at={axis.shareOf(median)} name={strings.median()} />}
-        {published !== undefined && <Mark at={axis.shareOf(published)} name={strings.publishedMean()} isSecond />}
-        {!isCensored(p95) && p95 !== median && <Mark at={axis.shareOf(p95)} name={strings.p95()} isSecond />}
+        {!isCensored(median) && <Marker at={axis.fractionOf(median)} name={strings.median()} />}
+        {published !== undefined && <Marker at={axis.fractionOf(published)} name={strings.publishedMean()} isSecond />}
+        {!isCensored(p95) && p95 !== median && <Marker at={axis.fractionOf(p95)} name={strings.p95()} isSecond />}
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrows move among its buttons */}
-        <ul className="many-bars" onKeyDown={moveFocus} onPointerLeave={() => setLooked(null)}>
-          {seeds.map((each, bin) => (
+        <ul className="many-bars" onKeyDown={moveFocus} onPointerLeave={() => setActiveBin(null)}>
+          {seeds.map((binSeeds, bin) => (
             <li key={bins[bin]?.from}>
-              {each.length > 0 && (
+              {binSeeds.length > 0 && (
                 <button
                   type="button"
-                  tabIndex={bin === (filled.includes(inTab) ? inTab : filled[0]) ? 0 : -1}
-                  aria-label={strings.openBar({ bar: textOf(bin), seed: each[0] ?? '' })}
-                  onPointerEnter={() => setLooked(bin)}
+                  tabIndex={bin === (filled.includes(tabStop) ? tabStop : filled[0]) ? 0 : -1}
+                  aria-label={strings.openBar({ bar: describeBar(bin), seed: binSeeds[0] ?? '' })}
+                  onPointerEnter={() => setActiveBin(bin)}
                   onFocus={() => {
-                    setInTab(bin)
-                    setLooked(bin)
+                    setTabStop(bin)
+                    setActiveBin(bin)
                   }}
-                  onBlur={() => setLooked(null)}
-                  onClick={() => each[0] !== undefined && onOpen(each[0])}
+                  onBlur={() => setActiveBin(null)}
+                  onClick={() => binSeeds[0] !== undefined && onOpen(binSeeds[0])}
                 >
-                  <span style={{ height: `${(100 * each.length) / most}%` }} />
+                  <span style={{ height: `${(100 * binSeeds.length) / maxCount}%` }} />
                 </button>
               )}
             </li>
@@ -81,37 +80,43 @@ export function Histogram({
           </span>
         ))}
       </div>
-      {typeof value === 'number' && present && (
+      {typeof value === 'number' && currentRun && (
         <div className="many-present" dir="ltr">
-          <span className={sideOf(axis.shareOf(value))} style={{ left: `${100 * axis.shareOf(value)}%` }}>
-            <b aria-hidden="true">▲</b> {strings.presentValue({ run: present.name, value: formatNumber(value) })}
+          <span className={getSideClass(axis.fractionOf(value))} style={{ left: `${100 * axis.fractionOf(value)}%` }}>
+            <b aria-hidden="true">▲</b> {strings.currentValue({ run: currentRun.name, value: formatNumber(value) })}
           </span>
         </div>
       )}
       <p aria-hidden="true" className="min-h-5 text-13 text-muted">
-        {looked === null
-          ? strings.aBarOpens()
-          : strings.barAndSeed({ bar: textOf(looked), seed: seeds[looked]?.[0] ?? '' })}
+        {activeBin === null
+          ? strings.barHint()
+          : strings.barAndSeed({ bar: describeBar(activeBin), seed: seeds[activeBin]?.[0] ?? '' })}
       </p>
     </div>
   )
 }
 
-/** Words stand on the side where there is room. */
-const sideOf = (share: number) => (share > 0.6 ? 'many-left' : '')
+/** Puts a label to the left of its marker near the right edge, where it would overflow. */
+const getSideClass = (fraction: number) => (fraction > 0.6 ? 'many-left' : '')
 
-function Mark({ at, name, isSecond = false }: { at: number; name: string; isSecond?: boolean }) {
+function Marker({ at, name, isSecond = false }: { at: number; name: string; isSecond?: boolean }) {
   return (
-    <span className={`many-mark ${isSecond ? 'many-mark-second' : ''} ${sideOf(at)}`} style={{ left: `${100 * at}%` }}>
+    <span
+      className={`many-mark ${isSecond ? 'many-mark-second' : ''} ${getSideClass(at)}`}
+      style={{ left: `${100 * at}%` }}
+    >
       <span>{name}</span>
     </span>
   )
 }
 
-/** Ascending, by bin. */
-function seedsIn(bins: readonly HistogramBin[], observed: readonly SampleEntry[]): readonly (readonly number[])[] {
+/** Returns the seeds in each bin, in ascending order. */
+function groupSeedsByBin(
+  bins: readonly HistogramBin[],
+  entries: readonly SampleEntry[],
+): readonly (readonly number[])[] {
   const seeds = bins.map((): number[] => [])
-  for (const { seed, amount } of observed.toSorted((a, b) => a.seed - b.seed)) {
+  for (const { seed, amount } of entries.toSorted((a, b) => a.seed - b.seed)) {
     if (!isCensored(amount)) seeds[findBinIndex(bins, amount)]?.push(seed)
   }
   return seeds
@@ -119,32 +124,32 @@ function seedsIn(bins: readonly HistogramBin[], observed: readonly SampleEntry[]
 
 function moveFocus(event: KeyboardEvent<HTMLUListElement>): void {
   const bars = [...event.currentTarget.querySelectorAll('button')]
-  const at = bars.findIndex((bar) => bar === document.activeElement)
-  const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: bars.length - 1 }[event.key]
+  const index = bars.findIndex((bar) => bar === document.activeElement)
+  const to = { ArrowRight: index + 1, ArrowLeft: index - 1, Home: 0, End: bars.length - 1 }[event.key]
   if (to === undefined) return
   event.preventDefault()
   event.stopPropagation()
   bars[Math.max(0, Math.min(to, bars.length - 1))]?.focus()
 }
 
-const LABELS_MOST = 5
+const MAX_LABELS = 5
 
 interface Axis {
-  /** Where a value stands, as a share of the width. */
-  readonly shareOf: (value: number) => number
+  /** Maps a value to a fraction of the axis width. */
+  readonly fractionOf: (value: number) => number
   readonly labels: readonly { readonly at: number; readonly value: number }[]
 }
 
-/** Bins side by side, equally wide. A whole number stands in the middle of its place: 3 is between the edges 3 and 4. */
-export function axisOf(bins: readonly HistogramBin[], areWhole: boolean): Axis {
+/** Builds the x axis for equally wide bins. Integers are centred: 3 lies halfway between the edges 3 and 4. */
+export function buildHistogramAxis(bins: readonly HistogramBin[], isDiscrete: boolean): Axis {
   const from = bins[0]?.from ?? 0
   const to = bins.at(-1)?.to ?? 0
-  const middle = areWhole ? 0.5 : 0
-  const shareOf = (value: number) => (to > from ? (value + middle - from) / (to - from) : 0.5)
-  const every = Math.ceil(bins.length / LABELS_MOST)
-  const edges = [...bins.map((bin) => bin.from), ...(areWhole ? [] : [to])]
+  const middle = isDiscrete ? 0.5 : 0
+  const fractionOf = (value: number) => (to > from ? (value + middle - from) / (to - from) : 0.5)
+  const stride = Math.ceil(bins.length / MAX_LABELS)
+  const edges = [...bins.map((bin) => bin.from), ...(isDiscrete ? [] : [to])]
   return {
-    shareOf,
-    labels: edges.filter((_, i) => i % every === 0).map((value) => ({ at: shareOf(value), value })),
+    fractionOf,
+    labels: edges.filter((_, i) => i % stride === 0).map((value) => ({ at: fractionOf(value), value })),
   }
 }

@@ -8,50 +8,53 @@ import {
 } from '../../runtime/batch/metrics.ts'
 import type { BatchMetric } from '../../runtime/batch/sample.ts'
 import { getMetricLabel } from '../../view-model/narration/format-metrics.ts'
-import { useMany, type Many } from './store.ts'
-import { strings } from './texts.ts'
-import { promiseText } from './strings.ts'
+import { useBatchStore, type BatchState } from './store.ts'
+import { strings } from './strings.ts'
+import { getCheckTitle } from './format.ts'
 
-export interface Read {
-  readonly reading: BatchMetric
-  readonly offered: AvailableMetrics
+export interface MetricSelection {
+  readonly metric: BatchMetric
+  readonly available: AvailableMetrics
 }
 
-/** What is read off the runs: what was chosen, where they have it. Undefined while they have nothing. Only a curve is drawn of checks. */
-export function useReading({ work, series, sweep }: Many, names: OutcomeColumns): Read | undefined {
-  const chosen = useMany((state) => state.reading)
+/** Returns the user's metric if available, else the default, else `undefined`. Only sweeps can plot a check. */
+export function useSelectedMetric(
+  { workspace, series, sweep }: BatchState,
+  columns: OutcomeColumns,
+): MetricSelection | undefined {
+  const chosen = useBatchStore((state) => state.metric)
   return useMemo(() => {
     const all = getAvailableMetrics(
       series.flatMap(({ outcomes }) => outcomes),
-      names,
+      columns,
     )
-    const offered = sweep ? all : { ...all, violated: [] }
-    const { varying: vary, constant: same, violated: broke } = offered
-    if (chosen && ('check' in chosen ? broke : [...vary, ...same]).includes(getBatchMetricId(chosen)))
-      return { reading: chosen, offered }
-    const measure = getDefaultMetric(offered, work.origin)
-    return measure === undefined ? undefined : { reading: { measure }, offered }
-  }, [work, series, sweep, names, chosen])
+    const available = sweep ? all : { ...all, violated: [] }
+    const { varying, constant, violated } = available
+    if (chosen && ('check' in chosen ? violated : [...varying, ...constant]).includes(getBatchMetricId(chosen)))
+      return { metric: chosen, available }
+    const measure = getDefaultMetric(available, workspace.origin)
+    return measure === undefined ? undefined : { metric: { measure }, available }
+  }, [workspace, series, sweep, columns, chosen])
 }
 
 export function MetricPicker({
-  reading,
-  offered: { varying: vary, constant: same, violated: broke },
-  names,
-}: Read & { names: OutcomeColumns }) {
-  const ofMeasure = (id: string) => [id, getMetricLabel(id, names.measures)] as const
+  metric,
+  available: { varying, constant, violated },
+  columns,
+}: MetricSelection & { columns: OutcomeColumns }) {
+  const toOption = (id: string) => [id, getMetricLabel(id, columns.measures)] as const
   const groups = [
-    [strings.varies(), vary.map(ofMeasure)],
-    [strings.brokeSomewhere(), broke.map((id) => [id, promiseText(id, names)] as const)],
-    [strings.same(), same.map(ofMeasure)],
+    [strings.varies(), varying.map(toOption)],
+    [strings.violatedGuarantees(), violated.map((id) => [id, getCheckTitle(id, columns)] as const)],
+    [strings.constant(), constant.map(toOption)],
   ] as const
   return (
     <select
-      aria-label={strings.measure()}
+      aria-label={strings.metric()}
       className="many-select mb-2"
-      value={getBatchMetricId(reading)}
+      value={getBatchMetricId(metric)}
       onChange={({ target: { value } }) =>
-        useMany.setState({ reading: broke.includes(value) ? { check: value } : { measure: value } })
+        useBatchStore.setState({ metric: violated.includes(value) ? { check: value } : { measure: value } })
       }
     >
       {groups.map(

@@ -11,93 +11,93 @@ import {
   formatParameterValue,
 } from '../../view-model/narration/parameter-labels.ts'
 import { NumberInput } from '../../ui/components/knobs/ProtocolKnobs.tsx'
-import type { DialChoice } from './store.ts'
-import { dialsOnPage, STEPS_MOST, type ChosenTurn } from './sweep.ts'
-import { strings } from './texts.ts'
+import type { ParameterChoice } from './store.ts'
+import { getBatchParameters, MAX_SWEEP_STEPS, type SelectedAxis } from './sweep.ts'
+import { strings } from './strings.ts'
 
-interface DialsProps {
+interface ParameterPickerProps {
   readonly plan: Plan
-  readonly turns: readonly ChosenTurn[]
-  readonly onChoose: (chosen: readonly DialChoice[]) => void
+  readonly axes: readonly SelectedAxis[]
+  readonly onChoose: (chosen: readonly ParameterChoice[]) => void
 }
 
-/** The dial along the axis; once there is one, a second that makes several curves. */
-export function ParameterPicker({ plan, turns, onChoose }: DialsProps) {
-  const dials = dialsOnPage(plan)
-  const [first, second] = turns
-  const kept = (turn: ChosenTurn): DialChoice => ({ id: turn.parameter.id, span: turn.span })
-  const chooseFirst = (choice: DialChoice | undefined) => {
-    const sets = dials.find(({ id }) => id === choice?.id)?.conflictKey
-    onChoose(choice ? [choice, ...(second && second.parameter.conflictKey !== sets ? [kept(second)] : [])] : [])
+/** Lets the user pick the x-axis parameter and then a second one, which adds a line per value. */
+export function ParameterPicker({ plan, axes, onChoose }: ParameterPickerProps) {
+  const parameters = getBatchParameters(plan)
+  const [first, second] = axes
+  const toChoice = (axis: SelectedAxis): ParameterChoice => ({ id: axis.parameter.id, range: axis.range })
+  const chooseFirst = (choice: ParameterChoice | undefined) => {
+    const firstKey = parameters.find(({ id }) => id === choice?.id)?.conflictKey
+    onChoose(choice ? [choice, ...(second && second.parameter.conflictKey !== firstKey ? [toChoice(second)] : [])] : [])
   }
   return (
     <>
-      <OneDial place={0} plan={plan} dials={dials} turn={first} onChoose={chooseFirst} />
+      <AxisPicker index={0} plan={plan} parameters={parameters} axis={first} onChoose={chooseFirst} />
       {first && (
-        <OneDial
-          place={1}
+        <AxisPicker
+          index={1}
           plan={plan}
-          dials={dials.filter(({ conflictKey: sets }) => sets !== first.parameter.conflictKey)}
-          turn={second}
-          onChoose={(choice) => onChoose([kept(first), ...(choice ? [choice] : [])])}
+          parameters={parameters.filter(({ conflictKey }) => conflictKey !== first.parameter.conflictKey)}
+          axis={second}
+          onChoose={(choice) => onChoose([toChoice(first), ...(choice ? [choice] : [])])}
         />
       )}
     </>
   )
 }
 
-interface OneDialProps {
-  readonly place: 0 | 1
+interface AxisPickerProps {
+  readonly index: 0 | 1
   readonly plan: Plan
-  readonly dials: readonly SweepParameter[]
-  readonly turn: ChosenTurn | undefined
-  readonly onChoose: (choice: DialChoice | undefined) => void
+  readonly parameters: readonly SweepParameter[]
+  readonly axis: SelectedAxis | undefined
+  readonly onChoose: (choice: ParameterChoice | undefined) => void
 }
 
 const groupOf = ({ target: { kind } }: SweepParameter) =>
   kind === 'knob' ? 'ofKnobs' : kind === 'line' ? 'ofScript' : 'ofNetwork'
 
-function OneDial({ place, plan, dials, turn, onChoose }: OneDialProps) {
+function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps) {
   const id = useId()
   return (
-    <div className={place > 0 ? 'mt-3' : ''}>
+    <div className={index > 0 ? 'mt-3' : ''}>
       <label htmlFor={id} className="mb-1 block text-13 text-muted">
-        {place === 0 ? strings.dial() : strings.secondDial()}
+        {index === 0 ? strings.parameter() : strings.secondParameter()}
       </label>
       <select
         id={id}
         className="many-select"
-        value={turn?.parameter.id ?? ''}
+        value={axis?.parameter.id ?? ''}
         onChange={({ target: { value } }) => onChoose(value === '' ? undefined : { id: value })}
       >
-        <option value="">{place === 0 ? strings.noDial() : strings.noSecondDial()}</option>
-        {[...new Set(dials.map(groupOf))].map((group) => (
+        <option value="">{index === 0 ? strings.noParameter() : strings.noSecondParameter()}</option>
+        {[...new Set(parameters.map(groupOf))].map((group) => (
           <optgroup key={group} label={strings[group]()}>
-            {dials
-              .filter((dial) => groupOf(dial) === group)
-              .map((dial) => (
-                <option key={dial.id} value={dial.id}>
-                  {strings.dialNow({
-                    dial: getParameterName(dial, plan),
-                    value: formatCurrentParameterValue(dial),
+            {parameters
+              .filter((parameter) => groupOf(parameter) === group)
+              .map((parameter) => (
+                <option key={parameter.id} value={parameter.id}>
+                  {strings.parameterWithValue({
+                    dial: getParameterName(parameter, plan),
+                    value: formatCurrentParameterValue(parameter),
                   })}
                 </option>
               ))}
           </optgroup>
         ))}
       </select>
-      {turn && (
+      {axis && (
         <>
-          <SpanFields
-            turn={turn}
-            name={getParameterName(turn.parameter, plan)}
-            stepsMost={STEPS_MOST[place]}
-            onChange={(span) => onChoose({ id: turn.parameter.id, span })}
+          <RangeFields
+            axis={axis}
+            name={getParameterName(axis.parameter, plan)}
+            maxSteps={MAX_SWEEP_STEPS[index]}
+            onChange={(range) => onChoose({ id: axis.parameter.id, range })}
           />
           <p className="mt-1 text-13 text-muted">
             {[
-              ...getParameterNotes(turn.parameter, plan),
-              strings.playedAt({ values: joinWithCommas(getAxisSettings(turn).map(formatParameterValue)) }),
+              ...getParameterNotes(axis.parameter, plan),
+              strings.sweepValues({ values: joinWithCommas(getAxisSettings(axis).map(formatParameterValue)) }),
             ].join(' ')}
           </p>
         </>
@@ -106,26 +106,26 @@ function OneDial({ place, plan, dials, turn, onChoose }: OneDialProps) {
   )
 }
 
-interface SpanProps {
-  readonly turn: ChosenTurn
+interface RangeFieldsProps {
+  readonly axis: SelectedAxis
   readonly name: string
-  readonly stepsMost: number
-  readonly onChange: (span: SweepRange) => void
+  readonly maxSteps: number
+  readonly onChange: (range: SweepRange) => void
 }
 
-function SpanFields({ turn: { parameter: dial, span }, name, stepsMost, onChange }: SpanProps) {
-  const scale = getParameterScale(dial)
-  if (!scale || !span) return null
+function RangeFields({ axis: { parameter, range }, name, maxSteps, onChange }: RangeFieldsProps) {
+  const scale = getParameterScale(parameter)
+  if (!scale || !range) return null
   return (
     <div className="many-span">
       {(['from', 'to', 'steps'] as const).map((field) => (
         <div key={field}>
           <span aria-hidden="true">{strings[field]()}</span>
           <NumberInput
-            label={strings.ofDial({ dial: name, field: strings[field]() })}
-            knob={field === 'steps' ? { min: 2, max: stepsMost } : scale}
-            value={span[field]}
-            onChange={(value) => onChange({ ...span, [field]: field === 'steps' ? Math.round(value) : value })}
+            label={strings.parameterField({ dial: name, field: strings[field]() })}
+            knob={field === 'steps' ? { min: 2, max: maxSteps } : scale}
+            value={range[field]}
+            onChange={(value) => onChange({ ...range, [field]: field === 'steps' ? Math.round(value) : value })}
           />
         </div>
       ))}

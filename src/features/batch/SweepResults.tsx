@@ -7,144 +7,157 @@ import { getMetricLabel } from '../../view-model/narration/format-metrics.ts'
 import { RadioGroup } from '../../ui/components/Select.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { Checks } from './Checks.tsx'
-import { Curve } from './Curve.tsx'
-import { Distribution } from './Distribution.tsx'
-import type { Spot } from './drawing.ts'
-import { isStageCovered, openPair, openRun, type Named } from './openRun.ts'
-import { dotOf, pointsOf, type Drawn, type SweptPoint } from './points.ts'
-import { MetricPicker, type Read } from './MetricPicker.tsx'
-import { useMany, type Many, type Sweep } from './store.ts'
+import { VerdictBars } from './VerdictBars.tsx'
+import { LineChart } from './LineChart.tsx'
+import { MetricDistribution } from './MetricDistribution.tsx'
+import type { PointIndex } from './chart-layout.ts'
+import { isStageCovered, openRunPair, openBatchRun, type NamedSeed } from './open-run.ts'
+import { toChartPoint, getSweepPoints, type PlotStatistic, type SweepPointStats } from './sweep-points.ts'
+import { MetricPicker, type MetricSelection } from './MetricPicker.tsx'
+import { useBatchStore, type BatchState, type SweepLayout } from './store.ts'
 import { SweepTable } from './SweepTable.tsx'
-import { strings } from './texts.ts'
-import { promiseText } from './strings.ts'
+import { strings } from './strings.ts'
+import { getCheckTitle } from './format.ts'
 
-interface SweptProps {
-  readonly many: Many
-  readonly sweep: Sweep
-  readonly names: OutcomeColumns
-  readonly read: Read | undefined
-  /** Below the curve. */
+interface SweepResultsProps {
+  readonly batch: BatchState
+  readonly sweep: SweepLayout
+  readonly columns: OutcomeColumns
+  readonly selection: MetricSelection | undefined
+  /** Content to render below the chart. */
   readonly children: ReactNode
 }
 
-/** The curve of a sweep; and of the point that is chosen, all that is shown of many runs without a dial. */
-export function SweepResults({ many, sweep, names, read, children }: SweptProps) {
-  const reading = read?.reading
-  const points = useMemo(() => pointsOf(many, sweep, reading, names), [many, sweep, reading, names])
-  const spot = useMany((state) => state.spot)
-  const chosen = spot && points[spot.line]?.[spot.step]
+/** Shows the chart of a sweep and the detailed results of the selected point. */
+export function SweepResults({ batch, sweep, columns, selection, children }: SweepResultsProps) {
+  const metric = selection?.metric
+  const points = useMemo(() => getSweepPoints(batch, sweep, metric, columns), [batch, sweep, metric, columns])
+  const selected = useBatchStore((state) => state.selectedPoint)
+  const selectedPoint = selected && points[selected.line]?.[selected.step]
   return (
     <>
-      {read && (
-        <Section title={strings.theCurve()}>
-          <MetricPicker {...read} names={names} />
-          <Curves work={many.work} sweep={sweep} points={points} reading={read.reading} names={names} spot={spot} />
+      {selection && (
+        <Section title={strings.curve()}>
+          <MetricPicker {...selection} columns={columns} />
+          <SweepChart
+            workspace={batch.workspace}
+            sweep={sweep}
+            points={points}
+            metric={selection.metric}
+            columns={columns}
+            selected={selected}
+          />
         </Section>
       )}
-      <Refused points={points.flat()} />
-      {chosen && reading && <AtPoint work={many.work} point={chosen} reading={reading} names={names} />}
+      <InvalidPoints points={points.flat()} />
+      {selectedPoint && metric && (
+        <PointDetails workspace={batch.workspace} point={selectedPoint} metric={metric} columns={columns} />
+      )}
       {children}
     </>
   )
 }
 
-interface CurvesProps {
-  readonly work: Workspace
-  readonly sweep: Sweep
-  readonly points: readonly (readonly SweptPoint[])[]
-  readonly reading: BatchMetric
-  readonly names: OutcomeColumns
-  readonly spot: Spot | undefined
+interface SweepChartProps {
+  readonly workspace: Workspace
+  readonly sweep: SweepLayout
+  readonly points: readonly (readonly SweepPointStats[])[]
+  readonly metric: BatchMetric
+  readonly columns: OutcomeColumns
+  readonly selected: PointIndex | undefined
 }
 
-/** It comes with the first runs of a sweep, below a form that fills the panel: so it brings itself into sight. */
-function Curves({ work, sweep, points, reading, names, spot }: CurvesProps) {
-  const [taken, setTaken] = useState<Exclude<Drawn, 'share'>>()
+/** Draws the sweep's chart. Scrolls into view on mount, because the form above it fills the panel. */
+function SweepChart({ workspace, sweep, points, metric, columns, selected }: SweepChartProps) {
+  const [chosenStatistic, setChosenStatistic] = useState<Exclude<PlotStatistic, 'share'>>()
   const frame = useRef<HTMLDivElement>(null)
   useEffect(() => {
     frame.current?.scrollIntoView({ block: 'nearest' })
   }, [])
-  const isCheck = 'check' in reading
-  // Times have long tails; of something that happens in few runs the median says nothing.
-  const drawn = isCheck ? 'share' : (taken ?? (reading.measure.endsWith('Ms') ? 'median' : 'mean'))
-  const upright = isCheck
-    ? strings.shareBroken({ promise: promiseText(reading.check, names) })
-    : getMetricLabel(reading.measure, names.measures)
+  const isCheck = 'check' in metric
+  // Durations have long tails, so default to the median. For rare events only the mean is informative.
+  const statistic = isCheck ? 'share' : (chosenStatistic ?? (metric.measure.endsWith('Ms') ? 'median' : 'mean'))
+  const yLabel = isCheck
+    ? strings.violationRate({ promise: getCheckTitle(metric.check, columns) })
+    : getMetricLabel(metric.measure, columns.measures)
   const lines = points.map((line, i) => ({
     title: sweep.lines[i]?.title ?? '',
-    dots: line.map((point) => dotOf(point, drawn)),
+    points: line.map((point) => toChartPoint(point, statistic)),
   }))
-  const choose = (next: Spot) => {
-    useMany.setState({ spot: next })
+  const select = (next: PointIndex) => {
+    useBatchStore.setState({ selectedPoint: next })
     const point = points[next.line]?.[next.step]
-    const [typical, extreme] = point ? runsOf(point, reading, work) : []
-    // Opening a run would close a panel that covers the stage: there the buttons below the curve do it.
+    const [typical, extreme] = point ? getNotableRuns(point, metric, workspace) : []
+    // Opening a run would close a panel that covers the stage, so leave that to the buttons below the chart.
     if (!point?.series || !typical || isStageCovered()) return
-    if (extreme) openPair(work, point.series, typical, extreme)
-    else openRun(work, point.series, typical.seed)
+    if (extreme) openRunPair(workspace, point.series, typical, extreme)
+    else openBatchRun(workspace, point.series, typical.seed)
   }
-  const hint = (isStageCovered() ? strings.aPointOffers : strings.aPointOpens)({
-    extreme: extremeName(reading, work),
+  const hint = (isStageCovered() ? strings.choosePointHint : strings.pointOpensHint)({
+    extreme: getExtremeLabel(metric, workspace),
   })
   const legend = [
-    isCheck ? strings.bandOfShare() : strings.bandsOfRuns(),
-    ...(points.flat().some(({ sample }) => sample?.censoredCount) ? [strings.whatNotYetIs()] : []),
+    isCheck ? strings.confidenceBandHelp() : strings.percentileBandsHelp(),
+    ...(points.flat().some(({ sample }) => sample?.censoredCount) ? [strings.censoredHelp()] : []),
     ...(isCheck && points.flat().some(({ sample }) => sample?.missingCount) ? [strings.undecidedRuns()] : []),
   ]
   return (
     <>
       <div ref={frame}>
-        <Curve
-          across={sweep.across}
-          upright={upright}
+        <LineChart
+          xLabel={sweep.xLabel}
+          yLabel={yLabel}
           ticks={sweep.ticks}
           lines={lines}
-          chosen={spot}
+          selected={selected}
           hint={hint}
-          onChoose={choose}
+          onSelect={select}
         />
       </div>
-      {drawn !== 'share' && (
+      {statistic !== 'share' && (
         <RadioGroup
-          label={strings.drawn()}
+          label={strings.statistic()}
           options={[
-            { id: 'median', title: strings.drawnMedian() },
-            { id: 'mean', title: strings.drawnMean() },
+            { id: 'median', title: strings.medianOption() },
+            { id: 'mean', title: strings.meanOption() },
           ]}
-          value={drawn}
-          onChange={setTaken}
+          value={statistic}
+          onChange={setChosenStatistic}
         />
       )}
       <p className="text-13 text-muted">{legend.join(' ')}</p>
-      <SweepTable sweep={sweep} points={points} caption={upright} isShare={isCheck} />
+      <SweepTable sweep={sweep} points={points} caption={yLabel} isCheck={isCheck} />
     </>
   )
 }
 
-/** Only where it is known that more of it is bad, or less. */
-const extremeName = (reading: BatchMetric, { origin }: Workspace): string =>
-  getWorstPercentile(reading, origin) === undefined ? strings.highestRun() : strings.worstRun()
+/** Returns "worst run" if the metric has a known bad direction, and "highest run" otherwise. */
+const getExtremeLabel = (metric: BatchMetric, { origin }: Workspace): string =>
+  getWorstPercentile(metric, origin) === undefined ? strings.highestRun() : strings.worstRun()
 
-/** The run in the middle; then the worst, unless it is no worse. */
-function runsOf({ sample }: SweptPoint, reading: BatchMetric, work: Workspace): readonly (Named & SampleEntry)[] {
+/** Returns the median run, followed by the worst run if that is a different one. */
+function getNotableRuns(
+  { sample }: SweepPointStats,
+  metric: BatchMetric,
+  workspace: Workspace,
+): readonly (NamedSeed & SampleEntry)[] {
   const typical = sample && findRunAtPercentile(sample, 50)
-  const extreme = sample && findRunAtPercentile(sample, getWorstPercentile(reading, work.origin) ?? 100)
+  const extreme = sample && findRunAtPercentile(sample, getWorstPercentile(metric, workspace.origin) ?? 100)
   if (!typical || !extreme) return []
   return [
     { ...typical, name: strings.typicalRun() },
-    ...(extreme.seed === typical.seed ? [] : [{ ...extreme, name: extremeName(reading, work) }]),
+    ...(extreme.seed === typical.seed ? [] : [{ ...extreme, name: getExtremeLabel(metric, workspace) }]),
   ]
 }
 
-function Refused({ points }: { points: readonly SweptPoint[] }) {
-  const refused = points.flatMap(({ title, whyNot }) =>
-    whyNot === undefined ? [] : [strings.refused({ point: title, why: whyNot })],
+function InvalidPoints({ points }: { points: readonly SweepPointStats[] }) {
+  const errors = points.flatMap(({ title, error }) =>
+    error === undefined ? [] : [strings.invalidPoint({ point: title, why: error })],
   )
-  if (refused.length === 0) return null
+  if (errors.length === 0) return null
   return (
     <ul className="mb-6 border-s-[3px] border-lost ps-3 text-14 wrap-anywhere">
-      {refused.map((text) => (
+      {errors.map((text) => (
         <li key={text} className="mb-1">
           {text}
         </li>
@@ -153,30 +166,33 @@ function Refused({ points }: { points: readonly SweptPoint[] }) {
   )
 }
 
-interface AtPointProps extends Pick<CurvesProps, 'work' | 'reading' | 'names'> {
-  readonly point: SweptPoint
+interface PointDetailsProps extends Pick<SweepChartProps, 'workspace' | 'metric' | 'columns'> {
+  readonly point: SweepPointStats
 }
 
-function AtPoint({ work, point, reading, names }: AtPointProps) {
+function PointDetails({ workspace, point, metric, columns }: PointDetailsProps) {
   const { series } = point
-  const alone = useMemo(() => (series ? [series] : []), [series])
+  const seriesList = useMemo(() => (series ? [series] : []), [series])
   if (!series || series.outcomes.length === 0) return null
-  const check = 'check' in reading ? reading.check : undefined
+  const check = 'check' in metric ? metric.check : undefined
   return (
     <>
       <Section title={point.title}>
         <ul className="many-stops many-pair">
-          {runsOf(point, reading, work).map(({ name, seed, amount }) => (
+          {getNotableRuns(point, metric, workspace).map(({ name, seed, amount }) => (
             <li key={name}>
-              <button type="button" onClick={() => openRun(work, series, seed, amount === 1 ? check : undefined)}>
+              <button
+                type="button"
+                onClick={() => openBatchRun(workspace, series, seed, amount === 1 ? check : undefined)}
+              >
                 <span className="text-14 font-semibold">{strings.openNamed({ name })}</span>{' '}
                 <span className="text-13 text-muted">
                   {strings.seedWith({
                     seed,
                     value: check
                       ? amount === 1
-                        ? strings.itBroke()
-                        : strings.itDidNotBreak()
+                        ? strings.violated()
+                        : strings.notViolated()
                       : describeCensored(amount),
                   })}
                 </span>
@@ -184,9 +200,11 @@ function AtPoint({ work, point, reading, names }: AtPointProps) {
             </li>
           ))}
         </ul>
-        {'measure' in reading && <Distribution work={work} series={alone} names={names} measure={reading.measure} />}
+        {'measure' in metric && (
+          <MetricDistribution workspace={workspace} series={seriesList} columns={columns} measure={metric.measure} />
+        )}
       </Section>
-      <Checks work={work} series={alone} names={names} />
+      <VerdictBars workspace={workspace} series={seriesList} columns={columns} />
     </>
   )
 }

@@ -1,38 +1,38 @@
 import { joinWithCommas } from '../../view-model/scene/display-names.ts'
 import { formatCensored } from '../../view-model/narration/parameter-labels.ts'
-import { brokenText, lackText, type SweptPoint } from './points.ts'
-import type { Sweep } from './store.ts'
-import { strings } from './texts.ts'
-import { withoutNumber } from './strings.ts'
+import { formatCheckSummary, describeEmptyPoint, type SweepPointStats } from './sweep-points.ts'
+import type { SweepLayout } from './store.ts'
+import { strings } from './strings.ts'
+import { describeMissingValues } from './format.ts'
 
-interface SweptTableProps {
-  readonly sweep: Sweep
-  readonly points: readonly (readonly SweptPoint[])[]
-  /** What is read. */
+interface SweepTableProps {
+  readonly sweep: SweepLayout
+  readonly points: readonly (readonly SweepPointStats[])[]
+  /** The name of the plotted metric. */
   readonly caption: string
-  readonly isShare: boolean
+  readonly isCheck: boolean
 }
 
-const figures = ['p5', 'median', 'p95', 'mean'] as const
+const statistics = ['p5', 'median', 'p95', 'mean'] as const
 
-/** The numbers of the curves, a table for each. */
-export function SweepTable({ sweep, points, caption, isShare }: SweptTableProps) {
-  const heads = isShare
+/** Shows the data of a sweep as one table per line. */
+export function SweepTable({ sweep, points, caption, isCheck }: SweepTableProps) {
+  const headers = isCheck
     ? [strings.runsColumn()]
-    : [strings.p5(), strings.drawnMedian(), strings.p95(), strings.drawnMean()]
+    : [strings.p5(), strings.medianOption(), strings.p95(), strings.meanOption()]
   return (
     <details className="text-14">
       <summary className="flex min-h-11 cursor-pointer items-center underline decoration-1 underline-offset-4">
         {strings.asTable()}
       </summary>
-      {sweep.lines.map(({ title, within }, line) => (
+      {sweep.lines.map(({ title, inlineTitle }, line) => (
         <table key={title} className="many-table">
-          <caption>{sweep.lines.length > 1 ? joinWithCommas([caption, within]) : caption}</caption>
+          <caption>{sweep.lines.length > 1 ? joinWithCommas([caption, inlineTitle]) : caption}</caption>
           <thead>
             <tr>
-              {[sweep.across, ...heads].map((head) => (
-                <th key={head} scope="col">
-                  {head}
+              {[sweep.xLabel, ...headers].map((header) => (
+                <th key={header} scope="col">
+                  {header}
                 </th>
               ))}
             </tr>
@@ -41,9 +41,9 @@ export function SweepTable({ sweep, points, caption, isShare }: SweptTableProps)
             {points[line]?.map((point) => (
               <Row
                 key={point.title}
-                label={sweep.ticks[point.spot.step]?.label ?? ''}
+                label={sweep.ticks[point.pointIndex.step]?.label ?? ''}
                 point={point}
-                isShare={isShare}
+                isCheck={isCheck}
               />
             ))}
           </tbody>
@@ -53,24 +53,26 @@ export function SweepTable({ sweep, points, caption, isShare }: SweptTableProps)
   )
 }
 
-function Row({ label, point, isShare }: { label: string; point: SweptPoint; isShare: boolean }) {
+function Row({ label, point, isCheck }: { label: string; point: SweepPointStats; isCheck: boolean }) {
   const { summary } = point
   return (
     <tr>
       <th scope="row">
         {label}
-        {summary && !isShare && (
-          <span className="block font-normal text-muted">{joinWithCommas(withoutNumber(summary))}</span>
+        {summary && !isCheck && (
+          <span className="block font-normal text-muted">{joinWithCommas(describeMissingValues(summary))}</span>
         )}
       </th>
-      {summary && !isShare ? (
-        figures.map((figure) => (
-          <td key={figure} className="whitespace-nowrap">
-            {formatCensored(summary[figure])}
+      {summary && !isCheck ? (
+        statistics.map((statistic) => (
+          <td key={statistic} className="whitespace-nowrap">
+            {formatCensored(summary[statistic])}
           </td>
         ))
       ) : (
-        <td colSpan={isShare ? 1 : figures.length}>{summary ? brokenText(summary) : lackText(point)}</td>
+        <td colSpan={isCheck ? 1 : statistics.length}>
+          {summary ? formatCheckSummary(summary) : describeEmptyPoint(point)}
+        </td>
       )}
     </tr>
   )

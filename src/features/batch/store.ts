@@ -1,173 +1,172 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import type { BatchMetric } from '../../runtime/batch/sample.ts'
 import type { SweepRange } from '../../runtime/batch/sweep-values.ts'
-import type { Spot, Tick } from './drawing.ts'
+import type { PointIndex, ChartTick } from './chart-layout.ts'
 import { mergeOutcomes, type RunOutcome } from '../../runtime/batch/outcome.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import type { Batch, Played, Failure } from './worker.ts'
-import { playBatch } from './worker-pool.ts'
-import { strings } from './texts.ts'
-import { counted } from './strings.ts'
+import type { BatchRequest, SliceResult, RunFailure } from './worker.ts'
+import { runBatchInWorkers } from './worker-pool.ts'
+import { strings } from './strings.ts'
+import { pluralParams } from './format.ts'
 import { create } from 'zustand'
 import type { Expectation, Scenario } from '../../core/engine/scenario.ts'
 
-/** Has many runs played and keeps what comes of them. */
+/** Results are buffered and written to the store at this interval, because workers report more often. */
+const FLUSH_INTERVAL_MS = 150
 
-/** The page takes notice so often; workers answer more often than that. */
-const NOTICE_EVERY_MS = 150
+let stopCurrentBatch = () => {}
 
-let stop = () => {}
-
-/** Plays every series under so many seeds from `firstSeed` on. What was played before gives way. */
-export function start(work: Workspace, { series, sweep }: Asked, firstSeed: number, seeds: number): void {
-  stop()
+/** Runs every series with consecutive seeds starting at `firstSeed`. Cancels and replaces the previous batch. */
+export function startBatch(
+  workspace: Workspace,
+  { series, sweep }: BatchSpec,
+  firstSeed: number,
+  seedCount: number,
+): void {
+  stopCurrentBatch()
   const scenarios = series.map(({ scenario }) => scenario)
-  // The run on the stage is known to end; with a dial turned far it may not.
-  const batch: Batch = { scenarios, firstSeed, seeds, ...(sweep && { stepsMost: inputLimits.steps }) }
+  // The current run is known to terminate, but a run with an extreme parameter value may not.
+  const request: BatchRequest = { scenarios, firstSeed, seedCount, ...(sweep && { maxSteps: inputLimits.steps }) }
   const startedAt = performance.now()
-  let heard: Played[] = []
+  let pending: SliceResult[] = []
   let timer: ReturnType<typeof setTimeout> | undefined
-  let many: Many = {
-    work,
+  let batch: BatchState = {
+    workspace,
     status: 'playing',
     series,
     sweep,
-    seeds,
-    jobs: series.length * seeds,
+    seedCount,
+    total: series.length * seedCount,
     done: 0,
     failures: [],
-    trouble: '',
-    tookMs: 0,
+    workerError: '',
+    elapsedMs: 0,
   }
 
-  const notice = (change: Partial<Many> = {}) => {
+  const flush = (change: Partial<BatchState> = {}) => {
     clearTimeout(timer)
     timer = undefined
-    many = { ...heard.reduce(taken, many), tookMs: performance.now() - startedAt, ...change }
-    heard = []
-    useMany.setState({ many })
+    batch = { ...pending.reduce(mergeResult, batch), elapsedMs: performance.now() - startedAt, ...change }
+    pending = []
+    useBatchStore.setState({ batch })
   }
-  useMany.setState({ spot: undefined })
-  if (series.length === 0) return notice({ status: 'done' })
-  const dismiss = playBatch(batch, {
-    played: (played) => {
-      heard.push(played)
-      timer ??= setTimeout(notice, NOTICE_EVERY_MS)
+  useBatchStore.setState({ selectedPoint: undefined })
+  if (series.length === 0) return flush({ status: 'done' })
+  const terminate = runBatchInWorkers(request, {
+    onResult: (result) => {
+      pending.push(result)
+      timer ??= setTimeout(flush, FLUSH_INTERVAL_MS)
     },
-    died: (left) => {
-      notice({ trouble: deathText(left), ...(left === 0 && { status: 'stopped' }) })
+    onWorkerDied: (remaining) => {
+      flush({ workerError: describeWorkerLoss(remaining), ...(remaining === 0 && { status: 'stopped' }) })
     },
-    finished: () => {
-      notice({ status: 'done' })
+    onFinished: () => {
+      flush({ status: 'done' })
       const { drawer, showToast } = useUi.getState()
-      if (drawer !== 'many') showToast({ text: strings.done(counted(many.jobs)) })
+      if (drawer !== 'many') showToast({ text: strings.done(pluralParams(batch.total)) })
     },
   })
-  stop = () => {
-    dismiss()
-    if (many.status === 'playing') notice({ status: 'cancelled' })
+  stopCurrentBatch = () => {
+    terminate()
+    if (batch.status === 'playing') flush({ status: 'cancelled' })
   }
-  notice()
+  flush()
 }
 
-/** At once. What has come so far stays. */
-export const cancel = (): void => stop()
+/** Cancels the batch immediately and keeps the results so far. */
+export const cancelBatch = (): void => stopCurrentBatch()
 
-function taken(many: Many, { outcomes, failures }: Played): Many {
+function mergeResult(batch: BatchState, { outcomes, failures }: SliceResult): BatchState {
   const count = outcomes.reduce((sum, { length }) => sum + length, failures.length)
   return {
-    ...many,
-    done: many.done + count,
-    failures: [...many.failures, ...failures],
-    series: many.series.map((each, place) => ({
-      ...each,
-      outcomes: mergeOutcomes(each.outcomes, outcomes[place] ?? []),
+    ...batch,
+    done: batch.done + count,
+    failures: [...batch.failures, ...failures],
+    series: batch.series.map((series, index) => ({
+      ...series,
+      outcomes: mergeOutcomes(series.outcomes, outcomes[index] ?? []),
     })),
   }
 }
 
-const deathText = (left: number): string => (left === 0 ? strings.noWorkers() : strings.workerLost({ count: left }))
+const describeWorkerLoss = (remaining: number): string =>
+  remaining === 0 ? strings.noWorkers() : strings.workerLost({ count: remaining })
 
-/** One scenario under all the seeds. */
-export interface Series {
-  /** Beside others: `With the fix`; and within a sentence. */
+/** One scenario of a batch, with its outcomes for all seeds. */
+export interface BatchSeries {
+  /** The series name as a heading (`With the fix`). `inlineTitle` is the form used inside a sentence. */
   readonly title: string
-  readonly within: string
-  /** What tells a run of it from the one that was shown, besides its seed: `the fix`. */
-  readonly differs: string | undefined
-  /** Its place in a sweep. */
-  readonly spot?: Spot
+  readonly inlineTitle: string
+  /** How the series differs from the current run apart from the seed, such as `the fix`. */
+  readonly difference: string | undefined
+  readonly pointIndex?: PointIndex
   readonly scenario: Scenario
-  /** What its author says of many runs; empty where someone has changed it since. */
+  /** The author's expectations. Empty if the scenario has been edited. */
   readonly expect: readonly Expectation[]
-  /** Ascending by seed; while it is played, those that are in. */
+  /** The outcomes received so far, sorted by seed. */
   readonly outcomes: readonly RunOutcome[]
 }
 
-/** How the series of a sweep make curves. */
-export interface Sweep {
-  /** The dial, with its unit. */
-  readonly across: string
-  /** `title`: the dial with its value. */
-  readonly ticks: readonly (Tick & { readonly title: string })[]
-  readonly lines: readonly Pick<Series, 'title' | 'within'>[]
-  /** Points that have no series. */
-  readonly refused: readonly { readonly spot: Spot; readonly why: string }[]
+/** The x axis and the lines of a parameter sweep's chart. */
+export interface SweepLayout {
+  /** The parameter's name and unit. */
+  readonly xLabel: string
+  /** The x-axis ticks. `title` is the parameter's name and value. */
+  readonly ticks: readonly (ChartTick & { readonly title: string })[]
+  readonly lines: readonly Pick<BatchSeries, 'title' | 'inlineTitle'>[]
+  /** Points that have no series because their scenario is invalid. */
+  readonly invalid: readonly { readonly pointIndex: PointIndex; readonly reason: string }[]
 }
 
-export interface Asked {
-  readonly series: readonly Series[]
-  /** Undefined: only the seed varies. */
-  readonly sweep: Sweep | undefined
+export interface BatchSpec {
+  readonly series: readonly BatchSeries[]
+  /** `undefined` if only the seed varies. */
+  readonly sweep: SweepLayout | undefined
 }
 
-/** A dial by its id. Without a span it is played at its usual values. */
-export interface DialChoice {
+/** A selected sweep parameter. Without a `range`, its default values are used. */
+export interface ParameterChoice {
   readonly id: string
-  readonly span?: SweepRange | undefined
+  readonly range?: SweepRange | undefined
 }
 
-/** What is to be played. */
-export interface Choice {
-  readonly seeds: number
-  /** The scenario's fix beside it, under the same seeds. */
+/** The values of the batch setup form. */
+export interface BatchOptions {
+  readonly seedCount: number
   readonly withFix: boolean
-  readonly variesDelays: boolean
-  /** The dial along the axis, then the one that makes several curves. They are those of what was open then. */
-  readonly dials?: { readonly work: Workspace; readonly chosen: readonly DialChoice[] }
-  /** Of each point of a sweep. */
-  readonly seedsEach: number
+  readonly addJitter: boolean
+  /** The x-axis parameter, then an optional one with a line per value. Valid only for `workspace`. */
+  readonly parameters?: { readonly workspace: Workspace; readonly chosen: readonly ParameterChoice[] }
+  readonly seedsPerPoint: number
 }
 
-/** The runs that were asked for last, and what has come of them. */
-export interface Many extends Asked {
-  /** They belong to what was open then. */
-  readonly work: Workspace
+export interface BatchState extends BatchSpec {
+  /** The workspace that was open when the batch started. */
+  readonly workspace: Workspace
   readonly status: 'playing' | 'done' | 'cancelled' | 'stopped'
-  readonly seeds: number
-  /** Runs of all series together. */
-  readonly jobs: number
+  readonly seedCount: number
+  /** The number of runs across all series. */
+  readonly total: number
   readonly done: number
-  readonly failures: readonly Failure[]
-  /** What went wrong with the workers, in words. */
-  readonly trouble: string
-  readonly tookMs: number
+  readonly failures: readonly RunFailure[]
+  readonly workerError: string
+  readonly elapsedMs: number
 }
 
-interface ManyState {
-  readonly choice: Choice
-  readonly many: Many | null
-  /** What is looked at; undefined until somebody has chosen. */
-  readonly reading?: BatchMetric
-  readonly spot?: Spot | undefined
+interface BatchStore {
+  readonly options: BatchOptions
+  readonly batch: BatchState | null
+  /** The selected metric, or `undefined` until the user picks one. */
+  readonly metric?: BatchMetric
+  readonly selectedPoint?: PointIndex | undefined
 }
 
-/** It outlives the panel: who closes that finds everything again. */
-export const useMany = create<ManyState>()(() => ({
-  choice: { seeds: 1000, seedsEach: 200, withFix: false, variesDelays: false },
-  many: null,
+/** The batch options and results. The store is global so that they survive closing the panel. */
+export const useBatchStore = create<BatchStore>()(() => ({
+  options: { seedCount: 1000, seedsPerPoint: 200, withFix: false, addJitter: false },
+  batch: null,
 }))
 
-export const choose = (change: Partial<Choice>): void =>
-  useMany.setState(({ choice }) => ({ choice: { ...choice, ...change } }))
+export const setBatchOptions = (change: Partial<BatchOptions>): void =>
+  useBatchStore.setState(({ options }) => ({ options: { ...options, ...change } }))

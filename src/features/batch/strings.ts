@@ -1,64 +1,191 @@
-import type { Expectation } from '../../core/engine/scenario.ts'
-import type { HistogramBin } from '../../runtime/batch/histogram.ts'
-import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
-import type { VerdictCounts } from '../../runtime/batch/totals.ts'
-import type { SampleSummary } from '../../runtime/batch/summary.ts'
-import { describeCensored } from '../../view-model/narration/parameter-labels.ts'
-import { joinWithCommas } from '../../view-model/scene/display-names.ts'
-import { translate } from '../../lib/i18n.ts'
-import { getMetricLabel, formatNumber } from '../../view-model/narration/format-metrics.ts'
-import { strings } from './texts.ts'
+import { defineStrings } from '../../lib/i18n.ts'
 
-/** A count for a sentence that tells it, as people read it. */
-export const counted = (count: number) => ({ count, number: formatNumber(count) })
+/** Strings for batch runs. In plural strings, `{number}` is the formatted `count`, such as `1,000`. */
+export const strings = defineStrings('many', {
+  title: 'Many runs',
+  about:
+    'The same scenario, faults and settings, with different luck each time: every seed draws its own delays, losses and timeouts. How often does what happens here happen?',
 
-/** `broke in 37 of 1,000, undecided in 2 of 1,000`. */
-export function countsText({ held, broke, undecided }: VerdictCounts): string {
-  const total = held + broke + undecided
-  const all = formatNumber(total)
-  const tell = (count: number, inAll: typeof strings.heldInAll, inSome: typeof strings.heldIn) =>
-    count === total ? inAll({ all }) : inSome({ number: formatNumber(count), all })
-  if (broke === 0 && undecided === 0) return tell(held, strings.heldInAll, strings.heldIn)
-  return joinWithCommas([
-    ...(broke > 0 ? [tell(broke, strings.brokeInAll, strings.brokeIn)] : []),
-    ...(undecided > 0 ? [tell(undecided, strings.undecidedInAll, strings.undecidedIn)] : []),
-  ])
-}
+  // Setup form
+  runCount: 'How many times',
+  startRuns: { one: 'Run it {number} time', other: 'Run it {number} times' },
+  cancel: 'Cancel',
+  scenarioOptions: 'Of what',
+  compareWithFix: 'Beside it, with the fix:',
+  varyDelays: 'Let delays vary:',
+  varyDelaysHint: '10 ms become 8 to 15 ms',
+  seedSpecificWarning: {
+    one: 'A line of your script names a message of this very run. Under other seeds it is sent at another moment, and the line does nothing.',
+    other:
+      '{count} lines of your script name a message of this very run. Under other seeds it is sent at another moment, and the line does nothing.',
+  },
 
-/** `mean 168, 3 runs with nothing to measure`. */
-export const meanText = (summary: SampleSummary): string =>
-  joinWithCommas([strings.mean({ value: describeCensored(summary.mean) }), ...withoutNumber(summary)])
+  // Progress
+  runsCompleted: 'Runs played',
+  runs: { one: '{number} run', other: '{number} runs' },
+  playing: { one: '{done} of {number} run so far', other: '{done} of {number} runs so far' },
+  cancelled: {
+    one: '{done} of {number} run, then cancelled',
+    other: '{done} of {number} runs, then cancelled',
+  },
+  stopped: {
+    one: '{done} of {number} run, then stopped',
+    other: '{done} of {number} runs, then stopped',
+  },
+  throughput: '{seconds} s, {number} a second',
+  runsFailed: {
+    one: '{number} run could not be played. Seed {seed}: {why}',
+    other: '{number} runs could not be played. Seed {seed}: {why}',
+  },
+  done: { one: '{number} run done: see Many runs', other: '{number} runs done: see Many runs' },
+  noWorkers:
+    'No worker is left to play the rest: the browser has stopped them or could not load them. What is in stays.',
+  workerLost: {
+    one: 'A worker was stopped by the browser; the other one plays its share.',
+    other: 'A worker was stopped by the browser; the other {count} play its share.',
+  },
 
-/** Of the runs that have no number, how many and why. */
-export const withoutNumber = ({ notYet, silent }: Pick<SampleSummary, 'notYet' | 'silent'>): readonly string[] => [
-  ...(notYet > 0 ? [strings.runsNotYet(counted(notYet))] : []),
-  ...(silent > 0 ? [strings.runsSilent(counted(silent))] : []),
-]
+  // Series names
+  asItIs: 'As it is',
+  fixed: 'With the fix',
+  asItIsWithin: 'as it is',
+  fixedWithin: 'with the fix',
 
-/** The numbers of a bin: `7`, `10 to 19`, `120 to 140`. */
-export function binText({ from, to }: HistogramBin, areWhole: boolean): string {
-  const last = areWhole ? to - 1 : to
-  return last <= from ? formatNumber(from) : strings.range({ from: formatNumber(from), to: formatNumber(last) })
-}
+  // Opening a run
+  seed: 'seed {seed}',
+  theFix: 'the fix',
+  seedOf: '{what}, seed {seed}',
+  openSeed: 'Open seed {seed}',
+  runShown: 'Run {run} is seed {seed}.',
+  opened: 'Run {run} is seed {seed}. Run A is kept.',
+  openedPair: 'Run {run} is the {is}, run {other} the {otherIs}.',
+  openedBesideOthers: 'Run {run} is seed {seed}. The others are kept.',
 
-export const promiseText = (check: string, { checks }: OutcomeColumns): string =>
-  translate(checks.find(({ id }) => id === check)?.title ?? check)
+  // Results
+  identicalRuns: {
+    one: 'All {number} run came out alike: the delays in this scenario are fixed, so luck has nothing to change.',
+    other: 'All {number} runs came out alike: the delays in this scenario are fixed, so luck has nothing to change.',
+  },
+  identicalAtEachPoint:
+    'At each point all runs came out alike: the delays in this scenario are fixed, so luck has nothing to change.',
+  varyAndRunAgain: 'Let delays vary, and run it again',
+  openWorst: {
+    one: 'See the worst: seed {seed}, {count} promise broken',
+    other: 'See the worst: seed {seed}, {count} promises broken',
+  },
 
-/** What is expected of many runs, as the beginning of a sentence: `Split votes: 0 in`, `Leaderless, ms: on average`. */
-export function expectedText(expectation: Expectation, of: 'share' | 'mean', names: OutcomeColumns): string {
-  if ('check' in expectation) {
-    const promise = promiseText(expectation.check, names)
-    return expectation.holds ? strings.holdsIn({ promise }) : strings.breaksIn({ promise })
-  }
-  const measure = getMetricLabel(expectation.measure, names.measures)
-  return of === 'mean' ? strings.onAverage({ measure }) : strings.rangeIn({ measure, range: rangeText(expectation) })
-}
+  // Verdict counts
+  violationRates: 'How often each promise broke',
+  allHeld: 'All promises held in every run',
+  someUndecided: {
+    one: '{count} promise was decided in no run',
+    other: '{count} promises were decided in no run',
+  },
+  someHeld: { one: '{count} promise held in every run', other: '{count} promises held in every run' },
+  noneYet: 'none yet',
+  openViolation: '{promise}, {series}: {counts}. Open seed {seed}',
+  heldInAll: 'held in all {all}',
+  heldIn: 'held in {number} of {all}',
+  brokeInAll: 'broke in all {all}',
+  brokeIn: 'broke in {number} of {all}',
+  undecidedInAll: 'undecided in all {all}',
+  undecidedIn: 'undecided in {number} of {all}',
+  undecided: { one: '{number} undecided', other: '{number} undecided' },
 
-function rangeText({ min, max }: { readonly min?: number | undefined; readonly max?: number | undefined }): string {
-  if (min === undefined && max === undefined) return strings.anyNumber()
-  if (min === undefined) return max === 0 ? strings.none() : strings.atMost({ number: formatNumber(max ?? 0) })
-  if (max === undefined) return strings.atLeast({ number: formatNumber(min) })
-  return min === max ? formatNumber(min) : strings.range({ from: formatNumber(min), to: formatNumber(max) })
-}
+  // Predictions
+  expectedVsActual: 'Expected, and what happened',
+  what: 'What',
+  publishedMean: 'published mean',
+  published: 'Published or by a formula: {value} ({source})',
+  expected: 'Expected',
+  actual: 'Came',
+  asExpected: 'as expected',
+  notAsExpected: 'not as expected',
+  holdsIn: '{promise}: holds in',
+  breaksIn: '{promise}: breaks in',
+  onAverage: '{measure}: on average',
+  rangeIn: '{measure}: {range} in',
+  anyNumber: 'any number',
+  none: 'none',
+  atMost: 'at most {number}',
+  atLeast: 'at least {number}',
+  range: '{from} to {to}',
+  percent: '{number} %',
 
-export const percentText = (share: number): string => strings.percent({ number: Number((share * 100).toFixed(1)) })
+  // Metric distribution
+  distribution: 'How a measure is spread',
+  metric: 'Measure',
+  varies: 'Differs from run to run',
+  constant: 'The same in every run',
+  violatedGuarantees: 'How often a promise broke',
+  inEveryRun: '{value} in every run.',
+  mean: 'mean {value}',
+  runsCensored: { one: '{number} run not yet', other: '{number} runs not yet' },
+  runsWithoutValue: { one: '{number} run with nothing to measure', other: '{number} runs with nothing to measure' },
+  nothingToMeasure: 'nothing to measure',
+  censoredHelp: '“Not yet”: it was not over when the run ended, so nobody knows what it comes to.',
+  lowest: 'lowest',
+  median: 'median',
+  p95: '95 %',
+  atMostP95: '95 % ≤',
+  highest: 'highest',
+  openPercentile: '{stop} {value}: open seed {seed}',
+  bar: { one: '{bin}: {number} run', other: '{bin}: {number} runs' },
+  openBar: '{bar}. Open seed {seed}',
+  barAndSeed: '{bar}, seed {seed}',
+  barHint: 'A bar opens one of its runs.',
+  currentRun: 'run {run}',
+  currentValue: '{run}: {value}',
+
+  // Sweep setup
+  parameter: 'Turn a dial, and see the curve',
+  noParameter: 'None: only the seed changes',
+  secondParameter: 'A curve for each value of',
+  noSecondParameter: 'Nothing else',
+  ofKnobs: 'Settings',
+  ofNetwork: 'Network and servers',
+  ofScript: 'The script',
+  parameterWithValue: '{dial} (now {value})',
+  from: 'From',
+  to: 'To',
+  steps: 'Steps',
+  parameterField: '{dial}: {field}',
+  sweepValues: 'Played at {values}.',
+  runsPerPoint: 'Runs at each point',
+
+  // Sweep results
+  curve: 'The curve',
+  statistic: 'What is drawn',
+  medianOption: 'Median',
+  meanOption: 'Mean',
+  violationRate: 'Runs that broke “{promise}”, %',
+  percentileBandsHelp: 'The darker band holds the middle half of the runs, the lighter one nine in ten.',
+  confidenceBandHelp: 'The band is where the true share lies, with 95 % confidence.',
+  undecidedRuns:
+    'The check is undecided in some runs. A point counts only the known violations, and its band also covers the undecided runs. No point is drawn where all runs are undecided.',
+  pointOpensHint: 'A point opens its typical run and its {extreme}.',
+  choosePointHint: 'Choose a point to open its typical run or its {extreme}.',
+  atPoint: '{point}: {what}.',
+  medianIs: 'median {value}',
+  p5ToP95: 'nine in ten from {from} to {to}',
+  invalid: 'cannot be played',
+  invalidPoint: '{point}: this cannot be played. {why}',
+  seedFailed: 'Seed {seed}: {why}',
+  typicalRun: 'typical run',
+  worstRun: 'worst run',
+  highestRun: 'highest run',
+  openNamed: 'See the {name}',
+  seedWith: 'seed {seed}: {value}',
+  violated: 'it broke',
+  notViolated: 'no violation found',
+  asTable: 'As a table',
+  p5: '5 %',
+  runsColumn: 'Runs',
+
+  // Line chart
+  censored: 'not yet',
+  curveKeysHelp: 'The left and right arrows lead from point to point.',
+  curvesKeysHelp: 'The left and right arrows lead from point to point, up and down to the other curves.',
+  logarithmic: '{axis} (logarithmic)',
+  publishedLegend: 'published, with the tolerance around it',
+})

@@ -20,66 +20,71 @@ import {
   describeParameterSetting,
   formatParameterValue,
 } from '../../view-model/narration/parameter-labels.ts'
-import type { Asked, DialChoice, Series } from './store.ts'
+import type { BatchSpec, ParameterChoice, BatchSeries } from './store.ts'
 
-/** From the dials that are chosen to the series that are played. */
+export const getBatchParameters = memoizeWeak((plan: Plan) => getSweepParameters(plan, inputLimits.nodes))
 
-export const dialsOnPage = memoizeWeak((plan: Plan) => getSweepParameters(plan, inputLimits.nodes))
+/** The most ticks on the x axis, and the most lines. More would be unreadable. */
+export const MAX_SWEEP_STEPS = [25, 5] as const
 
-/** Along the axis, and curves: more could not be told apart. */
-export const STEPS_MOST = [25, 5] as const
+/** Returns the default number of values for a sweep axis. Touch screens get fewer, wider columns. */
+const getDefaultSteps = (index: number): number =>
+  index > 0 ? 3 : matchMedia('(pointer: coarse)').matches ? 7 : DEFAULT_SWEEP_STEPS
 
-/** A finger needs wider columns. */
-const usualSteps = (place: number): number =>
-  place > 0 ? 3 : matchMedia('(pointer: coarse)').matches ? 7 : DEFAULT_SWEEP_STEPS
+/** A sweep axis selected in the form. `range` is `undefined` for a non-numeric parameter. */
+export type SelectedAxis = SweepAxis & { readonly range: SweepRange | undefined }
 
-/** `span`: undefined where the dial takes no numbers. */
-export type ChosenTurn = SweepAxis & { readonly span: SweepRange | undefined }
-
-/** As far as the plan has such dials: a line of the script may have been taken away since. */
-export function turnsOf(plan: Plan, chosen: readonly DialChoice[]): readonly ChosenTurn[] {
-  const turns: ChosenTurn[] = []
-  for (const [place, { id, span: given }] of chosen.entries()) {
-    const dial = dialsOnPage(plan).find((each) => each.id === id)
-    if (!dial) break
-    const scale = getParameterScale(dial)
-    const span = scale && (given ?? getRangeAround(Number(dial.current), scale, usualSteps(place)))
-    turns.push({ parameter: dial, span, values: span ? getRangeValues(span, scale) : getDefaultSweepValues(dial) })
+/** Resolves the chosen parameters, up to the first that the plan lacks (its intervention may have been removed). */
+export function getSelectedAxes(plan: Plan, chosen: readonly ParameterChoice[]): readonly SelectedAxis[] {
+  const axes: SelectedAxis[] = []
+  for (const [index, { id, range: chosenRange }] of chosen.entries()) {
+    const parameter = getBatchParameters(plan).find((candidate) => candidate.id === id)
+    if (!parameter) break
+    const scale = getParameterScale(parameter)
+    const range = scale && (chosenRange ?? getRangeAround(Number(parameter.current), scale, getDefaultSteps(index)))
+    axes.push({ parameter, range, values: range ? getRangeValues(range, scale) : getDefaultSweepValues(parameter) })
   }
-  return turns
+  return axes
 }
 
-/** A curve for each of the series that there would be without a dial, or for each value of a second one. */
-export function sweepOf(plan: Plan, plain: readonly Series[], first: SweepAxis, second: SweepAxis | undefined): Asked {
-  const lines = plain.flatMap((base): readonly { base: Series; settings: readonly ParameterSetting[] }[] => {
+/** Builds a sweep along `first`, with one line per base series or per value of `second`. */
+export function buildSweepSpec(
+  plan: Plan,
+  baseSeries: readonly BatchSeries[],
+  first: SweepAxis,
+  second: SweepAxis | undefined,
+): BatchSpec {
+  const lines = baseSeries.flatMap((base): readonly { base: BatchSeries; settings: readonly ParameterSetting[] }[] => {
     if (!second) return [{ base, settings: [] }]
     return getAxisSettings(second).map((setting) => {
       const title = describeParameterSetting(setting, plan)
-      return { base: { ...base, title, within: title }, settings: [setting] }
+      return { base: { ...base, title, inlineTitle: title }, settings: [setting] }
     })
   })
   const cells = lines.flatMap(({ base, settings }, line) =>
     getAxisSettings(first).map((setting, step) => {
-      const all = [setting, ...settings]
-      const differs = joinWithCommas([
-        ...(base.differs ? [base.differs] : []),
-        ...all.map((each) => describeParameterSetting(each, plan)),
+      const cellSettings = [setting, ...settings]
+      const difference = joinWithCommas([
+        ...(base.difference ? [base.difference] : []),
+        ...cellSettings.map((item) => describeParameterSetting(item, plan)),
       ])
-      const series = { ...base, differs, spot: { line, step }, expect: [] }
-      return { series, cell: buildSweepCell(base.scenario, plan.protocol, all) }
+      const series = { ...base, difference, pointIndex: { line, step }, expect: [] }
+      return { series, cell: buildSweepCell(base.scenario, plan.protocol, cellSettings) }
     }),
   )
   return {
     series: cells.flatMap(({ series, cell }) => ('scenario' in cell ? [{ ...series, ...cell }] : [])),
     sweep: {
-      across: getParameterAxisLabel(first.parameter, plan),
+      xLabel: getParameterAxisLabel(first.parameter, plan),
       ticks: getAxisSettings(first).map((setting, step) => ({
         label: formatParameterValue(setting),
         x: typeof setting.value === 'number' ? setting.value : step,
         title: describeParameterSetting(setting, plan),
       })),
-      lines: lines.map(({ base: { title, within } }) => ({ title, within })),
-      refused: cells.flatMap(({ series: { spot }, cell }) => ('error' in cell ? [{ spot, why: cell.error }] : [])),
+      lines: lines.map(({ base: { title, inlineTitle } }) => ({ title, inlineTitle })),
+      invalid: cells.flatMap(({ series: { pointIndex }, cell }) =>
+        'error' in cell ? [{ pointIndex, reason: cell.error }] : [],
+      ),
     },
   }
 }

@@ -1,112 +1,111 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { scenario } from '../../content/scenarios/e1-asynchronous-replication.ts'
-import { playBatch, type Hand } from './worker-pool.ts'
-import type { Batch, Played } from './worker.ts'
+import { runBatchInWorkers, type PoolWorker } from './worker-pool.ts'
+import type { BatchRequest, SliceResult } from './worker.ts'
 
-interface Asked {
+interface PendingCall {
   readonly from: number
-  readonly every: number
-  readonly answer: (played: Played) => void
-  readonly die: (error: Error) => void
+  readonly stride: number
+  readonly resolve: (result: SliceResult) => void
+  readonly reject: (error: Error) => void
 }
 
-/** A worker that does what the test says: one seed of its oldest share, or die. */
-class Puppet implements Hand {
-  readonly #asked: Asked[] = []
-  isDismissed = false
+/** A worker that the test controls: it completes one seed of its oldest call, or dies. */
+class FakeWorker implements PoolWorker {
+  readonly #calls: PendingCall[] = []
+  isTerminated = false
 
-  play = (_: Batch, from: number, every: number): Promise<Played> =>
-    new Promise((answer, die) => {
-      this.#asked.push({ from, every, answer, die })
+  runSlice = (_: BatchRequest, from: number, stride: number): Promise<SliceResult> =>
+    new Promise((resolve, reject) => {
+      this.#calls.push({ from, stride, resolve, reject })
     })
 
-  dismiss = (): void => {
-    this.isDismissed = true
+  terminate = (): void => {
+    this.isTerminated = true
   }
 
-  /** The number of the seed. */
-  playOne(): number | undefined {
-    const asked = this.#asked.shift()
-    asked?.answer({ next: asked.from + asked.every, outcomes: [], failures: [] })
-    return asked?.from
+  /** Completes the oldest call and returns its seed offset. */
+  completeOne(): number | undefined {
+    const call = this.#calls.shift()
+    call?.resolve({ next: call.from + call.stride, outcomes: [], failures: [] })
+    return call?.from
   }
 
   die(): void {
-    for (const { die } of this.#asked) die(new Error('gone'))
+    for (const { reject } of this.#calls) reject(new Error('gone'))
   }
 }
 
-/** Until everybody has heard. */
-const heardAll = () => new Promise((resolve) => setImmediate(resolve))
+const flushPromises = () => new Promise((resolve) => setImmediate(resolve))
 
-function playing(seeds: number, size: number) {
-  const puppets: Puppet[] = []
-  const heard = { played: 0, died: [] as number[], finished: 0 }
-  const batch: Batch = { scenarios: [scenario, scenario], firstSeed: 1, seeds }
-  const cancel = playBatch(
+function startPool(seedCount: number, size: number) {
+  const workers: FakeWorker[] = []
+  const events = { results: 0, died: [] as number[], finished: 0 }
+  const batch: BatchRequest = { scenarios: [scenario, scenario], firstSeed: 1, seedCount }
+  const cancel = runBatchInWorkers(
     batch,
     {
-      played: () => heard.played++,
-      died: (left) => heard.died.push(left),
-      finished: () => heard.finished++,
+      onResult: () => events.results++,
+      onWorkerDied: (remaining) => events.died.push(remaining),
+      onFinished: () => events.finished++,
     },
     size,
     () => {
-      const puppet = new Puppet()
-      puppets.push(puppet)
-      return puppet
+      const worker = new FakeWorker()
+      workers.push(worker)
+      return worker
     },
   )
-  const atWork = () => puppets.filter(({ isDismissed }) => !isDismissed)
-  return { puppets, heard, cancel, atWork }
+  const liveWorkers = () => workers.filter(({ isTerminated }) => !isTerminated)
+  return { workers, events, cancel, liveWorkers }
 }
 
-test('whoever is quick and whoever dies, every seed is played once, as long as one worker lives', async () => {
-  const acts = fc.array(fc.record({ who: fc.nat(), dies: fc.boolean() }), { maxLength: 200 })
+test('runs every seed exactly once under any schedule, as long as one worker survives', async () => {
+  const steps = fc.array(fc.record({ index: fc.nat(), dies: fc.boolean() }), { maxLength: 200 })
   await fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 1, max: 60 }),
       fc.integer({ min: 1, max: 8 }),
-      acts,
+      steps,
       async (seeds, size, script) => {
-        const { heard, atWork } = playing(seeds, size)
-        const played: number[] = []
-        const act = async (who: number, dies: boolean) => {
-          const team = atWork()
-          const puppet = team[who % team.length]
-          if (dies && team.length > 1) puppet?.die()
-          else played.push(...[puppet?.playOne()].filter((job) => job !== undefined))
-          await heardAll()
+        const { events, liveWorkers } = startPool(seeds, size)
+        const completed: number[] = []
+        const applyStep = async (index: number, dies: boolean) => {
+          const live = liveWorkers()
+          const worker = live[index % live.length]
+          if (dies && live.length > 1) worker?.die()
+          else completed.push(...[worker?.completeOne()].filter((job) => job !== undefined))
+          await flushPromises()
         }
-        for (const { who, dies } of script) await act(who, dies)
-        for (let more = 0; more < 2000 && heard.finished === 0; more++) await act(more, false)
-        expect(played.toSorted((a, b) => a - b)).toEqual(Array.from({ length: seeds }, (_, i) => i))
-        expect(heard).toMatchObject({ played: seeds, finished: 1 })
-        expect(atWork()).toEqual([])
+        for (const { index, dies } of script) await applyStep(index, dies)
+        for (let turn = 0; turn < 2000 && events.finished === 0; turn++) await applyStep(turn, false)
+        expect(completed.toSorted((a, b) => a - b)).toEqual(Array.from({ length: seeds }, (_, i) => i))
+        expect(events).toMatchObject({ results: seeds, finished: 1 })
+        expect(liveWorkers()).toEqual([])
       },
     ),
   )
 })
 
-test('when the last worker has died, that is told, and nothing more', async () => {
-  const { puppets, heard } = playing(10, 2)
-  puppets[0]?.playOne()
-  await heardAll()
-  for (const puppet of puppets) {
-    puppet.die()
-    await heardAll()
+test("reports each worker's death and does not finish after the last one dies", async () => {
+  const { workers, events } = startPool(10, 2)
+  workers[0]?.completeOne()
+  await flushPromises()
+  for (const worker of workers) {
+    worker.die()
+    await flushPromises()
   }
-  expect(heard).toEqual({ played: 1, died: [1, 0], finished: 0 })
+  expect(events).toEqual({ results: 1, died: [1, 0], finished: 0 })
 })
 
-test('cancelled workers are dismissed at once, and what they still say is not heard', async () => {
-  const { puppets, heard, cancel, atWork } = playing(10, 2)
-  puppets[0]?.playOne()
-  await heardAll()
+test('terminates all workers on cancel and ignores their late results', async () => {
+  const { workers, events, cancel, liveWorkers } = startPool(10, 2)
+  workers[0]?.completeOne()
+  await flushPromises()
   cancel()
-  expect(atWork()).toEqual([])
-  puppets[1]?.playOne()
-  await heardAll()
-  expect(heard).toEqual({ played: 1, died: [], finished: 0 })
+  expect(liveWorkers()).toEqual([])
+  workers[1]?.completeOne()
+  await flushPromises()
+  expect(events).toEqual({ results: 1, died: [], finished: 0 })
 })

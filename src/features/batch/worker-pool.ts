@@ -1,73 +1,72 @@
 import { createWorkerClient, getWorkerCount, type WorkerClient } from '../../ui/browser/worker-client.ts'
-import type { Batch, Played, RunPlayer } from './worker.ts'
+import type { BatchRequest, SliceResult, BatchWorkerApi } from './worker.ts'
 
-const WORKERS_MAX = 8
-/** While a worker plays a stretch the next one lies ready for it: it never waits for the page. */
-const STRETCHES_IN_HAND = 2
-/** For each worker, so that nobody is idle for long at the end. */
-const SHARES = 4
+const MAX_WORKERS = 8
+/** Calls in flight per worker. The next call is already queued, so a worker never waits for the main thread. */
+const PIPELINE_DEPTH = 2
+/** Several shards per worker keep all workers busy until near the end of the batch. */
+const SHARDS_PER_WORKER = 4
 
-/** What the page hears of its workers. */
-interface Listener {
-  readonly played: (played: Played) => void
-  /** A worker is gone, and `left` are there still; its seeds are played by them. With none left, nothing more comes. */
-  readonly died: (left: number) => void
-  readonly finished: () => void
+interface BatchListener {
+  readonly onResult: (result: SliceResult) => void
+  /** Called when a worker dies. The remaining workers take over its seeds; if none remain, the batch ends. */
+  readonly onWorkerDied: (remaining: number) => void
+  readonly onFinished: () => void
 }
 
-export interface Hand {
-  /** Rejects where the worker is gone. */
-  readonly play: RunPlayer['play']
-  readonly dismiss: () => void
+export interface PoolWorker {
+  /** Rejects if the worker has died. */
+  readonly runSlice: BatchWorkerApi['runSlice']
+  readonly terminate: () => void
 }
 
-export const hirePlayer = (): WorkerClient<RunPlayer> =>
-  createWorkerClient<RunPlayer>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
+export const createBatchWorker = (): WorkerClient<BatchWorkerApi> =>
+  createWorkerClient<BatchWorkerApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
 
-function hireHand(): Hand {
-  const { api: call, guard: hear, terminate: dismiss } = hirePlayer()
-  return { play: (...stretch) => hear(call.play(...stretch)), dismiss }
+function createPoolWorker(): PoolWorker {
+  const { api, guard, terminate } = createBatchWorker()
+  return { runSlice: (...args) => guard(api.runSlice(...args)), terminate }
 }
 
-/** Has workers play the batch; the page only hands out shares. The function that is returned stops them at once. */
-export function playBatch(
-  batch: Batch,
-  listener: Listener,
-  size = getWorkerCount(WORKERS_MAX),
-  hireOne = hireHand,
+/** Distributes the batch over a pool of workers. Returns a function that terminates them immediately. */
+export function runBatchInWorkers(
+  batch: BatchRequest,
+  listener: BatchListener,
+  size = getWorkerCount(MAX_WORKERS),
+  createWorker = createPoolWorker,
 ): () => void {
-  const hands = new Set(Array.from({ length: size }, hireOne))
-  // From each of these numbers on, every so manieth seed is a share. All go on in turns.
-  const every = Math.min(SHARES * size, batch.seeds)
-  const waiting = Array.from({ length: every }, (_, from) => from)
-  let left = every
-  const work = async (hand: Hand) => {
-    for (let from = waiting.shift(); from !== undefined; from = waiting.shift()) {
-      const played = await hand.play(batch, from, every).catch(() => undefined)
-      if (!played || !hands.has(hand)) {
-        waiting.push(from)
-        return lose(hand)
+  const workers = new Set(Array.from({ length: size }, createWorker))
+  // Shard `i` holds the seed offsets `i`, `i + stride` and so on. The shards advance round-robin.
+  const stride = Math.min(SHARDS_PER_WORKER * size, batch.seedCount)
+  const queue = Array.from({ length: stride }, (_, from) => from)
+  let remaining = stride
+  const drainQueue = async (worker: PoolWorker) => {
+    for (let from = queue.shift(); from !== undefined; from = queue.shift()) {
+      const slice = await worker.runSlice(batch, from, stride).catch(() => undefined)
+      if (!slice || !workers.has(worker)) {
+        queue.push(from)
+        return removeWorker(worker)
       }
-      if (played.next < batch.seeds) waiting.push(played.next)
-      else left--
-      listener.played(played)
-      if (left > 0) continue
-      dismissAll()
-      listener.finished()
+      if (slice.next < batch.seedCount) queue.push(slice.next)
+      else remaining--
+      listener.onResult(slice)
+      if (remaining > 0) continue
+      terminateAll()
+      listener.onFinished()
     }
   }
-  const lose = (hand: Hand) => {
-    if (hands.delete(hand)) {
-      hand.dismiss()
-      listener.died(hands.size)
+  const removeWorker = (worker: PoolWorker) => {
+    if (workers.delete(worker)) {
+      worker.terminate()
+      listener.onWorkerDied(workers.size)
     }
-    // Some may have found nothing to do any more.
-    for (const other of hands) void work(other)
+    // Wake the workers that went idle while the queue was empty.
+    for (const other of workers) void drainQueue(other)
   }
-  const dismissAll = () => {
-    for (const { dismiss } of hands) dismiss()
-    hands.clear()
+  const terminateAll = () => {
+    for (const { terminate } of workers) terminate()
+    workers.clear()
   }
-  for (let i = 0; i < STRETCHES_IN_HAND; i++) for (const hand of hands) void work(hand)
-  return dismissAll
+  for (let i = 0; i < PIPELINE_DEPTH; i++) for (const worker of workers) void drainQueue(worker)
+  return terminateAll
 }

@@ -6,56 +6,54 @@ import { replaySolution, type ExerciseSolution, type ExerciseSpec } from '../../
 import { runWithSeed, type RunOutcome } from '../../runtime/batch/outcome.ts'
 import { extendedBudget } from '../../core/engine/budget.ts'
 
-/** After so long it tells what it has. */
-const AT_A_STRETCH_MS = 80
+/** Duration of one time slice, after which the worker returns its partial results. */
+const TIME_SLICE_MS = 80
 
-/** Several scenarios, each under the same seeds: one after the other from `firstSeed` on. */
-export interface Batch {
+/** Scenarios to run, each with the same consecutive seeds starting at `firstSeed`. */
+export interface BatchRequest {
   readonly scenarios: readonly Scenario[]
   readonly firstSeed: number
-  readonly seeds: number
-  /** A run of more steps is a failure, and the worker plays no more of its scenario. The default is the limit of an extended run. */
-  readonly stepsMost?: number
+  readonly seedCount: number
+  /** Step limit per run; exceeding it abandons the scenario. Defaults to `extendedBudget.maxSteps`. */
+  readonly maxSteps?: number
 }
 
-export interface Played {
-  /** The number of the seed to go on with. */
+export interface SliceResult {
+  /** The offset from `firstSeed` at which to resume. */
   readonly next: number
-  /** For each scenario of the batch, ascending by seed. */
+  /** The outcomes of each scenario in the batch, sorted by seed. */
   readonly outcomes: readonly (readonly RunOutcome[])[]
-  readonly failures: readonly Failure[]
+  readonly failures: readonly RunFailure[]
 }
 
-/** A run that could not be played. */
-export interface Failure {
-  /** Of its scenario in the batch. */
-  readonly place: number
+export interface RunFailure {
+  readonly scenarioIndex: number
   readonly seed: number
-  readonly why: string
+  readonly reason: string
 }
 
-/** By the places of the scenarios. A worker is hired for one batch. */
-const givenUp = new Map<number, Failure>()
+/** Scenarios that exceeded the step limit, by index. Never reset, because a worker serves only one batch. */
+const abandoned = new Map<number, RunFailure>()
 
-/** Plays runs without a trace, and tells what became of them: from the seed with that number on, every so manieth. */
-async function play(batch: Batch, from: number, every: number): Promise<Played> {
-  const { scenarios, firstSeed, seeds, stepsMost = extendedBudget.maxSteps } = batch
-  const budget = { ...extendedBudget, maxSteps: stepsMost }
+/** Runs the seed offsets `from`, `from + stride` and so on, without traces, until the time slice ends. */
+async function runSlice(batch: BatchRequest, from: number, stride: number): Promise<SliceResult> {
+  const { scenarios, firstSeed, seedCount, maxSteps = extendedBudget.maxSteps } = batch
+  const budget = { ...extendedBudget, maxSteps }
   const protocol = await loadProtocolFor(scenarios[0] ?? { protocol: '' })
   const outcomes: RunOutcome[][] = scenarios.map(() => [])
-  const failures: Failure[] = []
-  const begunAt = performance.now()
+  const failures: RunFailure[] = []
+  const startedAt = performance.now()
   let next = from
-  for (; next < seeds && performance.now() - begunAt < AT_A_STRETCH_MS; next += every) {
+  for (; next < seedCount && performance.now() - startedAt < TIME_SLICE_MS; next += stride) {
     const seed = firstSeed + next
-    for (const [place, scenario] of scenarios.entries()) {
-      const known = givenUp.get(place)
+    for (const [index, scenario] of scenarios.entries()) {
+      const known = abandoned.get(index)
       try {
         if (known) failures.push(known)
-        else outcomes[place]?.push(runWithSeed(seed, scenario, protocol, budget))
+        else outcomes[index]?.push(runWithSeed(seed, scenario, protocol, budget))
       } catch (error) {
-        const failure = { place, seed, why: error instanceof Error ? error.message : String(error) }
-        if (error instanceof LimitExceededError) givenUp.set(place, failure)
+        const failure = { scenarioIndex: index, seed, reason: error instanceof Error ? error.message : String(error) }
+        if (error instanceof LimitExceededError) abandoned.set(index, failure)
         failures.push(failure)
       }
     }
@@ -63,11 +61,11 @@ async function play(batch: Batch, from: number, every: number): Promise<Played> 
   return { next, outcomes, failures }
 }
 
-/** What was handed in to an exercise. */
-const playOne = async (done: ExerciseSolution, exercise: ExerciseSpec) =>
-  replaySolution(done, exercise, await loadProtocolFor(exercise.authored))
+/** Replays a student's solution to an exercise. */
+const replay = async (solution: ExerciseSolution, exercise: ExerciseSpec) =>
+  replaySolution(solution, exercise, await loadProtocolFor(exercise.authored))
 
-const player = { play, playOne }
-export type RunPlayer = typeof player
+const api = { runSlice, replay }
+export type BatchWorkerApi = typeof api
 
-expose(player)
+expose(api)

@@ -1,8 +1,8 @@
 import type { StudyComparison } from '../../runtime/validation/compare.ts'
 import type { Experiment } from '../../runtime/validation/study.ts'
 import { translate } from '../../lib/i18n.ts'
-import { Curve } from '../batch/Curve.tsx'
-import type { Dot } from '../batch/drawing.ts'
+import { LineChart } from '../batch/LineChart.tsx'
+import type { LineChartPoint } from '../batch/chart-layout.ts'
 import { inUnit, oursText, theirsText } from './wording.ts'
 import { strings } from './strings.ts'
 
@@ -18,22 +18,22 @@ export function StudyCurve({ axis, rows, onOpen }: StudyCurveProps) {
   const [first] = rows
   if (!first || rows.length < 3 || axis.unit === undefined) return null
   return (
-    <Curve
-      across={inUnit(axis)}
-      upright={inUnit(first.series)}
+    <LineChart
+      xLabel={inUnit(axis)}
+      yLabel={inUnit(first.series)}
       ticks={rows.map(({ point: { label, x } }) => ({ label: translate(label), x }))}
-      lines={[{ title: strings.ours(), dots: rows.map(dotOf) }]}
-      onChoose={({ step }) => onOpen(rows[step] ?? first)}
+      lines={[{ title: strings.ours(), points: rows.map(dotOf) }]}
+      onSelect={({ step }) => onOpen(rows[step] ?? first)}
     />
   )
 }
 
-function dotOf({ point, actual: ours, published }: StudyComparison): Dot {
+function dotOf({ point, actual: ours, published }: StudyComparison): LineChartPoint {
   const { value, tolerance, bound: at } = published
   return {
     amount: ours,
     // A bound has no band around it.
     published: { value, tolerance: typeof tolerance === 'number' && at === undefined ? tolerance : 0 },
-    says: strings.dot({ point: translate(point.label), ours: oursText(ours), theirs: theirsText(published) }),
+    description: strings.dot({ point: translate(point.label), ours: oursText(ours), theirs: theirsText(published) }),
   }
 }

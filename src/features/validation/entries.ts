@@ -5,7 +5,7 @@ import type { Experiment, Study } from '../../runtime/validation/study.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { getOutcomeColumns } from '../../runtime/batch/outcome.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
-import { expectedText } from '../batch/strings.ts'
+import { formatExpectation } from '../batch/format.ts'
 import { strings } from './strings.ts'
 
 /** One line of the page: a study, or what a scenario expects. */
@@ -34,7 +34,7 @@ async function ofScenario(id: string): Promise<readonly Entry[]> {
   const names = getOutcomeColumns(await loadProtocol(scenario.protocol), scenario)
   const experiment = experimentFromScenario(scenario, {
     series: (expectation, of) => {
-      const what = expectedText(expectation, of, names)
+      const what = formatExpectation(expectation, of, names)
       return of === 'share' ? strings.shareOfRuns({ what }) : what
     },
     baseCase: strings.asItIs(),

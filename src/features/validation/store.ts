@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { Experiment } from '../../runtime/validation/study.ts'
 import { mergeOutcomes, type RunOutcome } from '../../runtime/batch/outcome.ts'
 import { applySweepPoint } from '../../runtime/batch/sweep.ts'
-import { playBatch } from '../batch/worker-pool.ts'
+import { runBatchInWorkers } from '../batch/worker-pool.ts'
 import { strings } from './strings.ts'
 
 /** The page takes notice so often; workers answer more often than that. */
@@ -43,21 +43,21 @@ export function play(id: string, { scenario, points, seeds }: Experiment): void 
     useLiterature.setState(({ played }) => ({ played: { ...played, [id]: playing } }))
   }
   const scenarios = points.map((point) => applySweepPoint(scenario, point))
-  const dismiss = playBatch(
-    { scenarios, firstSeed: scenario.seed, seeds },
+  const dismiss = runBatchInWorkers(
+    { scenarios, firstSeed: scenario.seed, seedCount: seeds },
     {
-      played: ({ outcomes, failures: [failure] }) => {
+      onResult: ({ outcomes, failures: [failure] }) => {
         playing = {
           ...playing,
           outcomes: playing.outcomes.map((before, place) => mergeOutcomes(before, outcomes[place] ?? [])),
-          ...(failure && { trouble: failure.why }),
+          ...(failure && { trouble: failure.reason }),
         }
         timer ??= setTimeout(notice, NOTICE_EVERY_MS)
       },
-      died: (left) => {
+      onWorkerDied: (left) => {
         if (left === 0) notice({ status: 'stopped', trouble: strings.noWorkers() })
       },
-      finished: () => notice({ status: playing.trouble === undefined ? 'done' : 'stopped' }),
+      onFinished: () => notice({ status: playing.trouble === undefined ? 'done' : 'stopped' }),
     },
   )
   stopPresent = () => {

@@ -1,7 +1,7 @@
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { gradeLink, type ExerciseSpec, type SubmissionGrade } from '../../../runtime/exercise-grading/grade.ts'
-import { hirePlayer } from '../../batch/worker-pool.ts'
+import { createBatchWorker } from '../../batch/worker-pool.ts'
 import { strings } from './strings.ts'
 import { formatList } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -12,18 +12,18 @@ const catalog = { ids: scenarioIds, loadScenario, loadProtocolFor }
 /** No run that a page would open takes as long. */
 const LONGEST_MS = 30_000
 
-let player: ReturnType<typeof hirePlayer> | undefined
+let player: ReturnType<typeof createBatchWorker> | undefined
 
 /** Judges what was handed in, while the page goes on. */
 export async function judged(link: string, exercise: ExerciseSpec): Promise<SubmissionGrade> {
-  player ??= hirePlayer()
+  player ??= createBatchWorker()
   const { api: call, guard: hear, terminate: dismiss } = player
   let timer: ReturnType<typeof setTimeout> | undefined
   const tooLong = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new Error('too long')), LONGEST_MS)
   })
   try {
-    const judging = gradeLink(link, exercise, catalog, (...run) => hear(call.playOne(...run)))
+    const judging = gradeLink(link, exercise, catalog, (...run) => hear(call.replay(...run)))
     return await Promise.race([judging, tooLong])
   } catch {
     dismiss()

@@ -2,20 +2,26 @@ import { expect, test } from 'vitest'
 import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, type VerdictCode } from '../../runtime/batch/outcome.ts'
 import { buildSample } from '../../runtime/batch/sample.ts'
 import { wilsonInterval, summarizeSample } from '../../runtime/batch/summary.ts'
-import { dotOf } from './points.ts'
+import { toChartPoint } from './sweep-points.ts'
 
-function dotFor(...results: readonly VerdictCode[]) {
+function pointFor(...results: readonly VerdictCode[]) {
   const outcomes = results.map((result, seed) => ({ seed, checksum: '', verdicts: [result], measures: [] }))
   const sample = buildSample(outcomes, { check: 'safe' }, { checks: [{ id: 'safe', title: '' }], measures: [] })
-  return dotOf({ spot: { line: 0, step: 0 }, title: 'A', sample, summary: summarizeSample(sample) }, 'share')
+  return toChartPoint(
+    { pointIndex: { line: 0, step: 0 }, title: 'A', sample, summary: summarizeSample(sample) },
+    'share',
+  )
 }
 
 test('a curve has no point where the check is undecided in every run', () => {
-  expect(dotFor(VERDICT_UNDECIDED, VERDICT_UNDECIDED)).toEqual({ amount: null, says: 'A: undecided in all 2.' })
+  expect(pointFor(VERDICT_UNDECIDED, VERDICT_UNDECIDED)).toEqual({
+    amount: null,
+    description: 'A: undecided in all 2.',
+  })
 })
 
 test('the band of a point covers the undecided runs', () => {
-  expect(dotFor(VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, VERDICT_UNDECIDED)).toMatchObject({
+  expect(pointFor(VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, VERDICT_UNDECIDED)).toMatchObject({
     amount: 25,
     bands: [[100 * wilsonInterval(0.25, 4)[0], 100 * wilsonInterval(0.75, 4)[1]]],
   })

@@ -1,0 +1,84 @@
+import { isCensored, type CensoredNumber } from '../../runtime/batch/sample.ts'
+import type { SweepPoint } from '../../runtime/batch/sweep.ts'
+import { getXPositions, buildYAxis, type YAxis } from './chart-axes.ts'
+
+/** Chart data and layout. Positions are percentages of the plot area, measured from its top left corner. */
+
+export type ChartTick = Pick<SweepPoint, 'label' | 'x'>
+
+export interface LineChartPoint {
+  /** The plotted value, or `null` if there is no result yet. */
+  readonly amount: CensoredNumber | null
+  /** The `[from, to]` range of each band around the value, widest first. */
+  readonly bands?: readonly (readonly [CensoredNumber, CensoredNumber])[]
+  readonly published?: { readonly value: number; readonly tolerance: number } | undefined
+  /** True if the scenario cannot be run at this point. */
+  readonly isInvalid?: boolean
+  /** The point's text for screen readers and for the caption below the chart. */
+  readonly description: string
+}
+
+export interface ChartLine {
+  /** The legend entry, shown if the chart has several lines. */
+  readonly title: string
+  /** One point per tick. */
+  readonly points: readonly LineChartPoint[]
+}
+
+/** Identifies a chart point by the index of its line and the index of its tick (`step`). */
+export interface PointIndex {
+  readonly line: number
+  readonly step: number
+}
+
+export interface ChartLayout {
+  readonly yAxis: YAxis
+  readonly hasCensored: boolean
+  /** The x position of each tick. */
+  readonly columns: readonly number[]
+  readonly left: (index: PointIndex) => number
+  readonly top: (amount: CensoredNumber) => number
+}
+
+/** The lane above the y axis for censored values: the y position of its middle, and where the axis starts. */
+export const CENSORED_LANE = { middle: 5, axisTop: 17 }
+const MARGIN = 4
+/** Horizontal offset between lines, so that lines with equal values do not hide each other. */
+const LINE_OFFSET = 1.8
+
+export function buildChartLayout(ticks: readonly ChartTick[], lines: readonly ChartLine[]): ChartLayout {
+  const amounts = lines.flatMap(({ points }) => points.flatMap(getAmounts))
+  const numbers = amounts.filter((amount) => typeof amount === 'number')
+  const yAxis = buildYAxis(numbers.length > 0 ? numbers : [0])
+  const hasCensored = numbers.length < amounts.length
+  const height = 100 - MARGIN - (hasCensored ? CENSORED_LANE.axisTop : MARGIN)
+  const columns = getXPositions(ticks.map(({ x }) => x)).map((fraction) => 100 * fraction)
+  const offset = Math.min(LINE_OFFSET, 50 / (ticks.length * lines.length))
+  return {
+    yAxis,
+    hasCensored,
+    columns,
+    left: ({ line, step }) => (columns[step] ?? 0) + (line - (lines.length - 1) / 2) * offset,
+    top: (amount) => (isCensored(amount) ? CENSORED_LANE.middle : 100 - MARGIN - height * yAxis.fractionOf(amount)),
+  }
+}
+
+function getAmounts({ amount, bands = [], published }: LineChartPoint): readonly CensoredNumber[] {
+  return [...(amount === null ? [] : [amount]), ...bands.flat(), ...(published ? getToleranceRange(published) : [])]
+}
+
+/** Returns `value` ± `tolerance` as `[from, to]`. The range of a non-negative value is clamped at 0. */
+export const getToleranceRange = ({
+  value,
+  tolerance,
+}: NonNullable<LineChartPoint['published']>): readonly [number, number] => [
+  value < 0 ? value - tolerance : Math.max(value - tolerance, 0),
+  value + tolerance,
+]
+
+/** Returns the pairs of adjacent items that are both defined, so that no line is drawn across a gap. */
+export const getAdjacentPairs = <T>(items: readonly (T | undefined)[]): readonly (readonly [T, T])[] =>
+  items.flatMap((item, i) => {
+    const next = items[i + 1]
+    return item === undefined || next === undefined ? [] : [[item, next] as const]
+  })

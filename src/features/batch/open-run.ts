@@ -1,0 +1,60 @@
+import { useUi } from '../../ui/state/ui-store.ts'
+import { showEvidence } from '../../ui/state/inspector-actions.ts'
+import { getRunStatus } from '../../view-model/narration/run-status.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import type { BatchSeries } from './store.ts'
+import { strings } from './strings.ts'
+import { runInterruptibly } from '../../ui/state/time-slicing.ts'
+
+/** Opens the run for `seed` next to the open runs. With `violatedCheck`, seeks to that check's violation. */
+export function openBatchRun(workspace: Workspace, series: BatchSeries, seed: number, violatedCheck?: string): void {
+  const openRunCount = workspace.player.getState().runs.length
+  const { id: run, isNew } = showRun(workspace, series, seed)
+  if (violatedCheck !== undefined) runInterruptibly(() => showViolation(workspace, violatedCheck))
+  const message = isNew ? (openRunCount === 1 ? strings.opened : strings.openedBesideOthers) : strings.runShown
+  useUi.getState().showToast({ text: message({ run, seed }), undo: isNew })
+  if (isStageCovered()) useUi.getState().openDrawer(null)
+}
+
+/** Opens two runs of a series and shows the first. */
+export function openRunPair(workspace: Workspace, series: BatchSeries, first: NamedSeed, second: NamedSeed): void {
+  const firstRun = showRun(workspace, series, first.seed)
+  const secondRun = showRun(workspace, series, second.seed)
+  showRun(workspace, series, first.seed)
+  useUi.getState().showToast({
+    text: strings.openedPair({ run: firstRun.id, is: first.name, other: secondRun.id, otherIs: second.name }),
+  })
+}
+
+export interface NamedSeed {
+  readonly seed: number
+  readonly name: string
+}
+
+/** Returns true if the panel covers the stage, so that an opened run would not be visible. */
+export const isStageCovered = (): boolean =>
+  useUi.getState().theme === 'projector' || !matchMedia('(min-width: 1000px)').matches
+
+function showRun({ player }: Workspace, { scenario, difference }: BatchSeries, seed: number) {
+  const run = player.run().derive({ ...scenario, seed }, scenario)
+  const json = JSON.stringify(run.plan.scenario)
+  const index = player.getState().runs.findIndex((entry) => JSON.stringify(entry.run.plan.scenario) === json)
+  if (index < 0)
+    player.addRun(run, { title: difference ? strings.seedOf({ what: difference, seed }) : strings.seed({ seed }) })
+  else {
+    if (player.getState().runs[index]?.isHidden) player.restore(index)
+    player.show(index)
+  }
+  const { runs, shown } = player.getState()
+  return { id: runs[shown]?.id ?? '', isNew: index < 0 }
+}
+
+function showViolation({ player }: Workspace, check: string): void {
+  const run = player.run()
+  const { timeline, plan } = run
+  timeline.advanceTo(plan.endsAt)
+  const violation = getRunStatus(run, timeline.momentAt(plan.endsAt)).violated.find(
+    (violated) => violated.check === check,
+  )
+  if (violation) showEvidence(player, violation)
+}
