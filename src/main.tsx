@@ -56,7 +56,7 @@ async function openAddress(): Promise<Workspace> {
 /** The words of a figure of the book are the page's own, though they come by a link. */
 async function vouched(work: Workspace, chapter: string | null): Promise<Workspace> {
   if (chapter === null || !work.hasCustomText) return work
-  const { isOfBook } = await import('./features/book/is-book-link.ts')
+  const { isBookLink: isOfBook } = await import('./features/book/is-book-link.ts')
   return { ...work, hasCustomText: !(await isOfBook(work, chapter)) }
 }
 
@@ -89,7 +89,7 @@ async function page(): Promise<ReactNode> {
     return <Speaker lecture={lecture} />
   }
   const essay = query.get('essay')
-  if (essay !== null) return (await import('./features/book/enter.ts')).enterEssay(essay)
+  if (essay !== null) return (await import('./features/book/route.ts')).routeToEssay(essay)
   const isEmbedded = query.get('embed') === '1'
   if (isEmbedded) return (await import('./app/embedded-page.tsx')).embeddedPage(location)
   const work = await openAddress()

@@ -3,7 +3,7 @@ import { useUi } from '../ui/state/ui-store.ts'
 import type { WorkspaceOpener } from '../ui/state/workspace.ts'
 import { close, openHistories } from '../features/history-checker/store.ts'
 import { strings } from '../features/history-checker/texts.ts'
-import { fromLab } from '../features/book/addresses.ts'
+import { getUrlsFromLab } from '../features/book/urls.ts'
 import { isChapterFile, openChapterFile } from '../features/book/custom/storage.ts'
 import { complain } from '../features/share/open.ts'
 import { closeTrace } from '../features/trace-viewer/store.ts'
@@ -60,7 +60,7 @@ async function workIn(file: File): Promise<string | undefined> {
 }
 
 async function openChapter(file: File): Promise<void> {
-  const problem = await openChapterFile(file, fromLab().lab)
+  const problem = await openChapterFile(file, getUrlsFromLab().lab)
   if (problem !== undefined) useUi.getState().setNotice({ text: problem, actions: [] })
 }
 

@@ -3,20 +3,19 @@ import type { Essay } from '../../view-model/essay/essay.ts'
 import type { Figure } from '../../view-model/essay/figure.ts'
 import type { ChapterId } from '../../view-model/essay/chapter-order.ts'
 
-/** What brings the figures of an essay to life. Plain JSON: a page of the book holds it, and loads no scenario. */
+/** Data for hydrating an essay's figures. Embedded in the page as JSON, so that no scenario has to be fetched. */
 export interface FigureData {
   readonly figures: readonly Figure[]
-  /** The library's scenarios, by the ids that the figures give them. */
+  /** The library scenarios that the figures are based on, by scenario id. */
   readonly origins: Readonly<Record<string, Scenario>>
 }
 
-/** A chapter of the book as the build has read it. */
-export interface ReadChapter extends ChapterId {
+export interface ParsedChapter extends ChapterId {
   readonly essay: Essay
 }
 
-export function originOf({ origins }: FigureData, { scenario }: Figure): Scenario {
-  const origin = origins[scenario]
-  if (!origin) throw new Error(`The page lacks the scenario ${scenario}`)
-  return origin
+export function getFigureScenario({ origins }: FigureData, { scenario }: Figure): Scenario {
+  const found = origins[scenario]
+  if (!found) throw new Error(`The page lacks the scenario ${scenario}`)
+  return found
 }

@@ -1,7 +1,7 @@
 import { findChapterCover } from '../../view-model/essay/chapter-covers.ts'
 import { Section } from '../../ui/components/Section.tsx'
 import { translate } from '../../lib/i18n.ts'
-import { fromLab } from '../book/addresses.ts'
+import { getUrlsFromLab } from '../book/urls.ts'
 import { strings } from './strings.ts'
 
 /** The essay that a scenario belongs to: that of its chapter, `5 · Leaders and replicas`. */
@@ -10,7 +10,7 @@ export function EssayLink({ chapter }: { chapter: string }) {
   if (!cover) return null
   return (
     <Section title={strings.itsEssay()}>
-      <a href={fromLab().chapter(cover)} className="block min-h-11 text-14">
+      <a href={getUrlsFromLab().chapter(cover)} className="block min-h-11 text-14">
         <span className="block underline underline-offset-4">{translate(cover.title)}</span>{' '}
         <span className="text-muted">{translate(cover.question)}</span>
       </a>

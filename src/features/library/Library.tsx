@@ -18,7 +18,7 @@ import { SearchField, useFound } from './SearchField.tsx'
 import { ScenarioGrid } from './ScenarioGrid.tsx'
 import { strings } from './strings.ts'
 import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
-import { fromLab } from '../book/addresses.ts'
+import { getUrlsFromLab } from '../book/urls.ts'
 import { enterWorkshop } from '../workshop/enter.ts'
 import { courses, topics, type Course } from './syllabus.ts'
 import { strings as termsSay, type Term } from '../lesson/glossary/entries.ts'
@@ -140,7 +140,7 @@ export function Library({ Lectures, CoursePlan }: LibraryProps) {
 const ToBook = () => (
   <p className="border-t border-line text-muted">
     <a
-      href={fromLab().contents}
+      href={getUrlsFromLab().contents}
       className="inline-flex min-h-11 items-center pe-3 font-semibold text-ink underline decoration-border underline-offset-4"
     >
       {strings.theBook()}

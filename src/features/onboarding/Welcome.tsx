@@ -12,7 +12,7 @@ import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { openDefaultWorkspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
-import { fromLab } from '../book/addresses.ts'
+import { getUrlsFromLab } from '../book/urls.ts'
 import { strings as headerSays } from '../../ui/header-strings.ts'
 import { getFixedRun } from '../../ui/state/variant-runs.ts'
 import { accompany } from './reveal-ui.ts'
@@ -65,7 +65,7 @@ function FirstEssay() {
   if (!cover) return null
   return (
     <a
-      href={fromLab().chapter(cover)}
+      href={getUrlsFromLab().chapter(cover)}
       className="flex min-h-11 min-w-12 items-center justify-center rounded-card text-14 font-semibold hover:bg-panel tablet:min-w-52"
     >
       <span className="tablet:hidden">{strings.read()}</span>

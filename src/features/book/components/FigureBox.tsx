@@ -3,30 +3,30 @@ import type { StaticStage } from '../../../ui/stage/render-static.ts'
 import type { Figure, FigureCaption } from '../../../view-model/essay/figure.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { strings } from '../strings.ts'
-import { AroundContext } from './around.ts'
-import { addressOf, longestOf } from './Prose.tsx'
+import { BookContext } from './book-context.ts'
+import { getLinkUrl, longestString } from './Prose.tsx'
 
-/** The boxes for which stills are drawn, in px; they grow and shrink with the page. */
-export const stillSizes = {
+/** Sizes at which a figure's still images are rendered, in px. The images scale with the page. */
+export const stillImageSizes = {
   narrow: { width: 390, height: 330 },
   wide: { width: 720, height: 490 },
 } as const
 
-/** A figure's telling moment, and what it says there. */
-export interface KeyMoment extends Readonly<Record<keyof typeof stillSizes, StaticStage>> {
-  readonly sentence: FigureCaption
+/** Still images and caption of a figure at its key moment, the time in the run that it is meant to show. */
+export interface KeyMoment extends Readonly<Record<keyof typeof stillImageSizes, StaticStage>> {
+  readonly caption: FigureCaption
 }
 
-/** A figure before it runs. `telling`: what is seen of it until then, without a script, and on paper. */
-export function FigureBox({ figure, telling }: { figure: Figure; telling: KeyMoment | undefined }) {
-  const around = use(AroundContext)
+/** Renders a figure's static markup. `keyMoment` is shown before hydration, without JavaScript and in print. */
+export function FigureBox({ figure, keyMoment }: { figure: Figure; keyMoment: KeyMoment | undefined }) {
+  const context = use(BookContext)
   const { name, scenario } = figure
   return (
     <figure id={`figure-${name}`} aria-labelledby={`said-${name}`} className="essay-figure" data-name={name}>
       <div className="essay-stage">
-        {telling && <Picture of={name} size="narrow" telling={telling} />}
-        {telling && <Picture of={name} size="wide" telling={telling} />}
-        {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no such tag, and its own role hides the things inside */}
+        {keyMoment && <StillImage name={name} size="narrow" keyMoment={keyMoment} />}
+        {keyMoment && <StillImage name={name} size="wide" keyMoment={keyMoment} />}
+        {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no such tag, and its default role hides its children */}
         <svg className="stage essay-live" role="group" aria-label={strings.stage()} />
         <span className="essay-way" />
       </div>
@@ -34,15 +34,15 @@ export function FigureBox({ figure, telling }: { figure: Figure; telling: KeyMom
         <p
           id={`said-${name}`}
           className="essay-said"
-          data-longest={`${figure.runs === 'whole' ? strings.inTheEnd() : ''} ${longestSentence(figure)}`}
+          data-longest={`${figure.runs === 'whole' ? strings.outcomePrefix() : ''} ${longestCaption(figure)}`}
         >
-          {telling && (
+          {keyMoment && (
             <span className="essay-told">
-              <b>{telling.sentence.lead}</b>
-              {telling.sentence.rest}
+              <b>{keyMoment.caption.lead}</b>
+              {keyMoment.caption.rest}
             </span>
           )}
-          <span className="essay-live" data-before={strings.inTheEnd()} />
+          <span className="essay-live" data-before={strings.outcomePrefix()} />
         </p>
         <div className="essay-tools">
           <button type="button" data-tool="play" hidden={figure.strip !== undefined}>
@@ -52,9 +52,9 @@ export function FigureBox({ figure, telling }: { figure: Figure; telling: KeyMom
           </button>
           <button type="button" data-tool="back" aria-disabled="true" aria-keyshortcuts="U" tabIndex={-1}>
             <Icon name="undo" size={16} />
-            <span>{strings.takeBack()}</span>
+            <span>{strings.undo()}</span>
           </button>
-          <a data-tool="lab" href={addressOf({ is: 'scenario', scenario, words: [] }, around)}>
+          <a data-tool="lab" href={getLinkUrl({ is: 'scenario', scenario, words: [] }, context)}>
             <span>{strings.openInLab()}</span>
             <Icon name="outside" size={16} />
           </a>
@@ -64,12 +64,20 @@ export function FigureBox({ figure, telling }: { figure: Figure; telling: KeyMom
   )
 }
 
-/** Its sentence says what it shows. */
-function Picture({ of, size, telling }: { of: string; size: keyof typeof stillSizes; telling: KeyMoment }) {
-  const { markup, unit, small } = telling[size]
-  const { width, height } = stillSizes[size]
-  // Patterns are found by their ids, in the whole page.
-  const own = markup.replaceAll(/ id="|url\(#/g, `$&${of}-${size}-`)
+/** Renders a still image. Hidden from screen readers, because the caption describes it. */
+function StillImage({
+  name,
+  size,
+  keyMoment,
+}: {
+  name: string
+  size: keyof typeof stillImageSizes
+  keyMoment: KeyMoment
+}) {
+  const { markup, unit, small } = keyMoment[size]
+  const { width, height } = stillImageSizes[size]
+  // Prefix the SVG pattern ids, which must be unique in the page.
+  const scopedMarkup = markup.replaceAll(/ id="|url\(#/g, `$&${name}-${size}-`)
   return (
     <svg
       aria-hidden="true"
@@ -79,15 +87,15 @@ function Picture({ of, size, telling }: { of: string; size: keyof typeof stillSi
       data-resting=""
       viewBox={`0 0 ${width} ${height}`}
       style={{ '--u': unit, '--small': small } as CSSProperties}
-      dangerouslySetInnerHTML={{ __html: own }}
+      dangerouslySetInnerHTML={{ __html: scopedMarkup }}
     />
   )
 }
 
-/** With three digits for whatever is counted. */
-const longestSentence = ({ says: sayings }: Figure): string =>
-  longestOf(
-    sayings.map(({ say }) =>
+/** Returns the figure's longest caption, assuming three digits for each number. */
+const longestCaption = ({ says: captions }: Figure): string =>
+  longestString(
+    captions.map(({ say }) =>
       say
         .replaceAll('**', '')
         .replaceAll(/\{[^}]*\|([^|}]*)\}/g, '$1')

@@ -8,10 +8,10 @@ import {
   type RichText,
 } from '../../../view-model/essay/essay.ts'
 import { formatControlValue, getControlValues } from '../../../view-model/essay/figure-settings.ts'
-import { AroundContext, type Around } from './around.ts'
+import { BookContext, type BookContextValue } from './book-context.ts'
 import { LinkHost } from '../../../ui/components/LinkHost.tsx'
 
-/* oxlint-disable react/no-array-index-key -- an essay is rendered once, and nothing in it moves */
+/* oxlint-disable react/no-array-index-key -- an essay is rendered once and never reordered */
 
 export function Prose({ heading, blocks }: { heading?: string | undefined; blocks: readonly EssayBlock[] }) {
   if (heading === undefined && blocks.length === 0) return null
@@ -19,13 +19,13 @@ export function Prose({ heading, blocks }: { heading?: string | undefined; block
     <div className="essay-prose">
       {heading !== undefined && <h2>{heading}</h2>}
       {blocks.map((block, i) => (
-        <OneBlock key={i} block={block} />
+        <Block key={i} block={block} />
       ))}
     </div>
   )
 }
 
-function OneBlock({ block }: { block: EssayBlock }) {
+function Block({ block }: { block: EssayBlock }) {
   if (block.is === 'figure') return null
   if (block.is === 'code') return <pre>{block.text}</pre>
   if (block.is === 'list') {
@@ -34,7 +34,7 @@ function OneBlock({ block }: { block: EssayBlock }) {
       <List>
         {block.items.map((words, i) => (
           <li key={i}>
-            <Said words={words} />
+            <InlineText words={words} />
           </li>
         ))}
       </List>
@@ -43,19 +43,19 @@ function OneBlock({ block }: { block: EssayBlock }) {
   const Tag = block.is === 'rule' ? 'blockquote' : 'p'
   return (
     <Tag>
-      <Said words={block.words} />
+      <InlineText words={block.words} />
     </Tag>
   )
 }
 
-export const Said = ({ words }: { words: RichText }): ReactNode =>
-  words.map((each, i) => <Marked key={i} inline={each} />)
+export const InlineText = ({ words }: { words: RichText }): ReactNode =>
+  words.map((inline, i) => <Inline key={i} inline={inline} />)
 
-function Marked({ inline }: { inline: InlineNode }): ReactNode {
-  const around = use(AroundContext)
-  if (typeof inline === 'string') return unparted(inline)
-  const words = <Said words={inline.words} />
-  if ('figure' in inline) return <Handled handle={inline}>{words}</Handled>
+function Inline({ inline }: { inline: InlineNode }): ReactNode {
+  const context = use(BookContext)
+  if (typeof inline === 'string') return keepUnitsTogether(inline)
+  const words = <InlineText words={inline.words} />
+  if ('figure' in inline) return <FigureControlText handle={inline}>{words}</FigureControlText>
   if (inline.is === 'web') {
     // An inline block has its own text direction, so no override in the essay can move the host away from its link.
     return (
@@ -67,32 +67,34 @@ function Marked({ inline }: { inline: InlineNode }): ReactNode {
       </span>
     )
   }
-  if (inline.is === 'essay' || inline.is === 'scenario') return <a href={addressOf(inline, around)}>{words}</a>
+  if (inline.is === 'essay' || inline.is === 'scenario') return <a href={getLinkUrl(inline, context)}>{words}</a>
   return <inline.is>{words}</inline.is>
 }
 
-/** No line ends between a number and its unit. */
-const unparted = (text: string): string => text.replaceAll(/(?<=\d) (?=(?:m?s|%)(?!\p{L}))/gu, '\u00A0')
+/** Puts a non-breaking space between a number and its unit. */
+const keepUnitsTogether = (text: string): string => text.replaceAll(/(?<=\d) (?=(?:m?s|%)(?!\p{L}))/gu, '\u00A0')
 
-/** In letters. Longer ones would leave a hole in a phone's line. */
-const LONGEST_UNBROKEN = 22
+/** Longest control label, in characters, that is kept on one line. Longer ones would leave a gap on phones. */
+const MAX_NOWRAP_LENGTH = 22
 
-/** Words like all others, until the script gives them their roles. */
-function Handled({ handle, children }: { handle: FigureHandle; children: ReactNode }) {
-  const figure = use(AroundContext).figures.find(({ name }) => name === handle.figure)
-  const dial = handle.is === 'number' ? figure?.numbers[handle.number] : undefined
-  const own = {
+/** Renders text that controls a figure. It stays plain text until the page is hydrated. */
+function FigureControlText({ handle, children }: { handle: FigureHandle; children: ReactNode }) {
+  const figure = use(BookContext).figures.find(({ name }) => name === handle.figure)
+  const control = handle.is === 'number' ? figure?.numbers[handle.number] : undefined
+  const attributes = {
     'data-of': handle.figure,
-    ...(plainText(handle.words).length <= LONGEST_UNBROKEN && { 'data-short': '' }),
+    ...(plainText(handle.words).length <= MAX_NOWRAP_LENGTH && { 'data-short': '' }),
     ...(handle.is === 'act' && { 'data-act': handle.act }),
     ...(handle.is === 'node' && { 'data-node': handle.node }),
     ...(handle.is === 'choice' && { 'data-choice': handle.choice, 'data-option': handle.option }),
   }
-  if (handle.is !== 'number' || !figure || !dial) return <span {...own}>{children}</span>
+  if (handle.is !== 'number' || !figure || !control) return <span {...attributes}>{children}</span>
   return (
-    <span {...own} data-number={handle.number}>
+    <span {...attributes} data-number={handle.number}>
       <span
-        data-widest={longestOf(getControlValues(dial).map((value) => formatControlValue(figure, handle.number, value)))}
+        data-widest={longestString(
+          getControlValues(control).map((value) => formatControlValue(figure, handle.number, value)),
+        )}
       >
         {children}
       </span>
@@ -100,15 +102,15 @@ function Handled({ handle, children }: { handle: FigureHandle; children: ReactNo
   )
 }
 
-export const longestOf = (texts: readonly string[]): string =>
+export const longestString = (texts: readonly string[]): string =>
   texts.reduce((longest, text) => (text.length > longest.length ? text : longest), '')
 
-export function addressOf(link: LinkNode, { addresses, covers }: Around): string {
+export function getLinkUrl(link: LinkNode, { urls, covers }: BookContextValue): string {
   if (link.is === 'web') return link.url
   if (link.is === 'essay') {
     const cover = covers.find(({ number }) => number === link.chapter)
-    return cover ? addresses.chapter(cover) : addresses.contents
+    return cover ? urls.chapter(cover) : urls.contents
   }
   const { scenario, variant } = link
-  return `${addresses.lab}?${new URLSearchParams({ scenario, ...(variant !== undefined && { variant }) }).toString()}`
+  return `${urls.lab}?${new URLSearchParams({ scenario, ...(variant !== undefined && { variant }) }).toString()}`
 }

@@ -2,37 +2,37 @@ import { isRecord } from '../../../core/engine/errors.ts'
 import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { strings } from '../strings.ts'
 
-/** Somebody's own chapter, which this tab keeps: `?essay=own` shows it, also after a reload. */
-export interface OwnChapter {
+/** A user's own chapter, saved in session storage. `?essay=own` shows it, even after a reload. */
+export interface CustomChapter {
   readonly file: string
-  /** Null where it is too large to be kept. */
+  /** `null` if the file is too large to store. */
   readonly markdown: string | null
 }
 
-export const OWN = 'own'
+export const CUSTOM_ESSAY_ID = 'own'
 
-/** Far more than the reader accepts, and less than a tab can keep. */
-const LARGEST_BYTES = 1_000_000
+/** Well above the essay parser's limit, and below the session storage quota. */
+const MAX_FILE_BYTES = 1_000_000
 
-const kept = webStorageItem('sessionStorage', 'faultline.essay')
+const stored = webStorageItem('sessionStorage', 'faultline.essay')
 
 export const isChapterFile = ({ name }: File): boolean => /\.(?:md|markdown)$/i.test(name)
 
-/** Leaves for the page that shows it, or says what is wrong with it. Where that cannot be, it stays, and returns why. */
-export async function openChapterFile(file: File, lab: string): Promise<string | undefined> {
-  const own: OwnChapter = { file: file.name, markdown: file.size > LARGEST_BYTES ? null : await file.text() }
-  const text = JSON.stringify(own)
-  kept.write(text)
-  if (kept.read() !== text) return strings.notKept({ file: file.name })
-  // A reload keeps the place at which its author was reading.
-  if (location.search === `?essay=${OWN}`) location.reload()
-  else location.assign(`${lab}?essay=${OWN}`)
+/** Stores a chapter file and navigates to the page that shows it. Returns an error message if storage fails. */
+export async function openChapterFile(file: File, labUrl: string): Promise<string | undefined> {
+  const chapter: CustomChapter = { file: file.name, markdown: file.size > MAX_FILE_BYTES ? null : await file.text() }
+  const text = JSON.stringify(chapter)
+  stored.write(text)
+  if (stored.read() !== text) return strings.storageBlocked({ file: file.name })
+  // Reloading preserves the author's scroll position.
+  if (location.search === `?essay=${CUSTOM_ESSAY_ID}`) location.reload()
+  else location.assign(`${labUrl}?essay=${CUSTOM_ESSAY_ID}`)
   return undefined
 }
 
-export function ownChapter(): OwnChapter | undefined {
-  const own = tryParseJson(kept.read())
-  if (!isRecord(own)) return undefined
-  const { file, markdown } = own
+export function loadCustomChapter(): CustomChapter | undefined {
+  const chapter = tryParseJson(stored.read())
+  if (!isRecord(chapter)) return undefined
+  const { file, markdown } = chapter
   return { file: String(file), markdown: typeof markdown === 'string' ? markdown : null }
 }

@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import { parseEssay } from '../../../view-model/essay/parser/parse-essay.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { ALONE_MS, REST_MS, FigureController } from './FigureController.ts'
-import { BETWEEN_SHOWINGS_MS, SHOWINGS } from './autoplay.ts'
+import { IDLE_RESET_MS, RESTART_DELAY_MS, FigureController } from './FigureController.ts'
+import { AUTOPLAY_PAUSE_MS, AUTOPLAY_COUNT } from './autoplay.ts'
 
 const chapter = (runs: string) => `# Three
 
@@ -29,128 +29,128 @@ says:
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }))
 afterEach(() => void vi.useRealTimers())
 
-async function inSight(runs: 'live' | 'whole', isStill = false) {
+async function createVisibleFigure(runs: 'live' | 'whole', reducedMotion = false) {
   const [figure] = parseEssay(chapter(runs)).essay.figures
-  if (!figure) throw new Error('The chapter has a figure')
-  const running = new FigureController(figure, {
+  if (!figure) throw new Error('The chapter has no figure')
+  const controller = new FigureController(figure, {
     origin: await loadScenario('E3'),
-    protocolOf: loadProtocolFor,
-    isStill: () => isStill,
+    loadProtocol: loadProtocolFor,
+    prefersReducedMotion: () => reducedMotion,
     onChange: () => {},
-    fail: (error) => expect.unreachable(String(error)),
+    showError: (error) => expect.unreachable(String(error)),
   })
-  running.see(true)
-  await running.wake()
+  controller.setVisible(true)
+  await controller.ensureLoaded()
   const player = () => {
-    if (!running.shown) throw new Error('It is awake')
-    return running.shown.player
+    if (!controller.current) throw new Error('The figure is not loaded')
+    return controller.current.player
   }
   return {
-    running,
+    controller,
     player,
     status: () => player().getState().status,
-    done: () =>
+    actions: () =>
       player()
         .run()
-        .plan.script.map((line) => line.do),
+        .plan.script.map((intervention) => intervention.do),
     waitMs: () => player().run().plan.scenario.knobs?.['detectMs'],
   }
 }
 
-test('a live figure plays only while it is in sight, and not against Pause', async () => {
-  const { running, status } = await inSight('live')
+test('a live figure plays only while visible and not paused', async () => {
+  const { controller, status } = await createVisibleFigure('live')
   expect(status()).toBe('playing')
-  running.see(false)
+  controller.setVisible(false)
   expect(status()).toBe('paused')
-  running.see(true)
-  await running.toggle()
-  running.see(false)
-  running.see(true)
+  controller.setVisible(true)
+  await controller.toggle()
+  controller.setVisible(false)
+  controller.setVisible(true)
   expect(status()).toBe('paused')
 })
 
-test('untouched, it rests at its end and begins again', async () => {
-  const { player, status } = await inSight('live')
+test('an untouched live figure restarts after a delay', async () => {
+  const { player, status } = await createVisibleFigure('live')
   player().seekToEnd()
-  vi.advanceTimersByTime(REST_MS)
+  vi.advanceTimersByTime(RESTART_DELAY_MS)
   expect([status(), player().getState().at]).toEqual(['playing', 0])
 })
 
-test('what was done stays until nobody has read on for a minute, also at the end', async () => {
-  const { running, player, done } = await inSight('live')
-  await running.say('kill')
+test("keeps the reader's interventions until a minute after the last scroll", async () => {
+  const { controller, player, actions } = await createVisibleFigure('live')
+  await controller.runAction('kill')
   player().seekToEnd()
-  vi.advanceTimersByTime(ALONE_MS - 1)
-  running.attend()
-  vi.advanceTimersByTime(ALONE_MS - 1)
-  expect(done()).toEqual(['crash'])
+  vi.advanceTimersByTime(IDLE_RESET_MS - 1)
+  controller.postponeReset()
+  vi.advanceTimersByTime(IDLE_RESET_MS - 1)
+  expect(actions()).toEqual(['crash'])
   vi.advanceTimersByTime(1)
-  expect(done()).toEqual([])
+  expect(actions()).toEqual([])
 })
 
-test('a number stays while it is in sight, and begins again a minute after it has left', async () => {
-  const { running, waitMs } = await inSight('whole')
-  running.set('wait', 500)
-  await running.wake()
-  vi.advanceTimersByTime(2 * ALONE_MS)
-  expect(running.setting['wait']).toBe(500)
-  running.see(false)
-  vi.advanceTimersByTime(ALONE_MS)
-  await running.wake()
-  expect([waitMs(), running.canUndo]).toEqual([300, false])
+test('keeps a setting while visible and resets it a minute after leaving the viewport', async () => {
+  const { controller, waitMs } = await createVisibleFigure('whole')
+  controller.set('wait', 500)
+  await controller.ensureLoaded()
+  vi.advanceTimersByTime(2 * IDLE_RESET_MS)
+  expect(controller.setting['wait']).toBe(500)
+  controller.setVisible(false)
+  vi.advanceTimersByTime(IDLE_RESET_MS)
+  await controller.ensureLoaded()
+  expect([waitMs(), controller.canUndo]).toEqual([300, false])
 })
 
-test('a whole drag is taken back as one, and then the act before it', async () => {
-  const { running, done, waitMs } = await inSight('live')
-  await running.say('kill')
+test('undoes a whole drag in one step, then the intervention before it', async () => {
+  const { controller, actions, waitMs } = await createVisibleFigure('live')
+  await controller.runAction('kill')
   for (const value of [400, 500, 600]) {
-    running.set('wait', value, value > 400)
-    await running.wake()
+    controller.set('wait', value, value > 400)
+    await controller.ensureLoaded()
   }
-  expect([waitMs(), done()]).toEqual([600, ['crash']])
-  running.undo()
-  expect([waitMs(), done()]).toEqual([300, ['crash']])
-  running.undo()
-  expect([done(), running.canUndo]).toEqual([[], false])
+  expect([waitMs(), actions()]).toEqual([600, ['crash']])
+  controller.undo()
+  expect([waitMs(), actions()]).toEqual([300, ['crash']])
+  controller.undo()
+  expect([actions(), controller.canUndo]).toEqual([[], false])
 })
 
-test('in a live figure a choice keeps the acts and the moment', async () => {
-  const { running, player } = await inSight('live')
+test('changing a choice in a live figure keeps the interventions and the playhead', async () => {
+  const { controller, player } = await createVisibleFigure('live')
   player().seek(500_000)
-  await running.say('kill')
+  await controller.runAction('kill')
   player().seek(900_000)
   const { script } = player().run().plan
-  running.set('cover', 'on')
-  await running.wake()
+  controller.set('cover', 'on')
+  await controller.ensureLoaded()
   expect([player().run().plan.script, player().getState().at]).toEqual([script, 900_000])
 })
 
-test('with reduced motion nothing plays, and a verb leads to what has come of it', async () => {
-  const { running, player, status } = await inSight('live', true)
+test('with reduced motion, an action jumps to its result instead of playing', async () => {
+  const { controller, player, status } = await createVisibleFigure('live', true)
   expect(status()).toBe('paused')
-  await running.say('kill')
+  await controller.runAction('kill')
   expect(status()).toBe('paused')
   expect(player().getState().at).toBeGreaterThan(0)
 })
 
-test('a whole run is shown from its beginning twice, and then stands at its moment until it is asked for', async () => {
-  const { running, player, status } = await inSight('whole')
-  for (let showing = 0; showing < SHOWINGS; showing++) {
-    expect([status(), running.shareShown]).toEqual(['playing', 0])
+test('a whole-run figure autoplays twice, then waits for Play', async () => {
+  const { controller, player, status } = await createVisibleFigure('whole')
+  for (let i = 0; i < AUTOPLAY_COUNT; i++) {
+    expect([status(), controller.progress]).toEqual(['playing', 0])
     player().tick(10_000)
-    expect([status(), running.shareShown]).toEqual(['ended', undefined])
-    vi.advanceTimersByTime(BETWEEN_SHOWINGS_MS)
+    expect([status(), controller.progress]).toEqual(['ended', undefined])
+    vi.advanceTimersByTime(AUTOPLAY_PAUSE_MS)
   }
   expect(status()).toBe('ended')
-  await running.toggle()
-  expect([status(), running.shareShown]).toEqual(['playing', 0])
+  await controller.toggle()
+  expect([status(), controller.progress]).toEqual(['playing', 0])
 })
 
-test('a number that moves shows at once what comes of it, and so does taking it back', async () => {
-  const { running, status } = await inSight('whole')
-  running.set('wait', 500)
-  await running.wake()
+test('changing a number, or undoing the change, shows the result immediately', async () => {
+  const { controller, status } = await createVisibleFigure('whole')
+  controller.set('wait', 500)
+  await controller.ensureLoaded()
   expect(status()).toBe('ended')
-  running.undo()
+  controller.undo()
   expect(status()).toBe('ended')
 })

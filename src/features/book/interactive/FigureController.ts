@@ -7,280 +7,279 @@ import { seekToKeyMoment, skipWarmUp } from '../../../view-model/essay/key-momen
 import { createPlayer, type UntimedIntervention, type Player } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
 import { runTimeSliced } from '../../../ui/state/time-slicing.ts'
-import { doAgain } from './replay-actions.ts'
-import { BETWEEN_SHOWINGS_MS, isShownUnasked, SHOWINGS, speedOfShowing } from './autoplay.ts'
+import { replayUserActions } from './replay-actions.ts'
+import { AUTOPLAY_PAUSE_MS, shouldAutoplay, AUTOPLAY_COUNT, getAutoplaySpeed } from './autoplay.ts'
 
-/** So long a live run that nobody has touched stands at its end; and so long one that was touched is left as it is. */
-export const REST_MS = 5000
-export const ALONE_MS = 60_000
-/** A run that takes long is made once the finger rests. */
-const FINGER_RESTS_MS = 180
+/** Delay before an untouched live figure restarts after its run ends. */
+export const RESTART_DELAY_MS = 5000
+export const IDLE_RESET_MS = 60_000
+/** Expensive runs are recomputed only after a drag has paused for this long. */
+const DRAG_DEBOUNCE_MS = 180
 
-/** A run on the stage. */
-export interface Shown {
+export interface FigureRun {
   readonly setting: FigureSetting
   readonly player: Player
-  /** Where a live one begins, and a whole one stands. */
+  /** Start time of a live figure, or the time at which a figure with `runs: whole` stops. */
   readonly at: Micros
-  /** So many of its acts were done under an earlier setting. */
-  readonly inherited: number
+  /** Number of user actions replayed from an earlier setting. */
+  readonly replayedActions: number
 }
 
-export interface Surroundings {
+export interface FigureControllerOptions {
   readonly origin: Scenario
-  readonly protocolOf: (scenario: Scenario) => Promise<Protocol>
-  /** The reader wants no motion that they have not asked for. */
-  readonly isStill: () => boolean
+  readonly loadProtocol: (scenario: Scenario) => Promise<Protocol>
+  readonly prefersReducedMotion: () => boolean
   readonly onChange: () => void
-  readonly fail: (error: unknown) => void
+  readonly showError: (error: unknown) => void
 }
 
-/** What one figure does over time: what is set, which run is shown, when it plays, and when it begins again. It draws nothing. */
+/** Controls an essay figure's setting, run, playback and resets. `FigureView` does the rendering. */
 export class FigureController {
-  /** As the prose shows it; the run may be a moment behind. */
+  /** The setting shown in the prose. The run may lag behind it briefly. */
   setting: FigureSetting
-  shown: Shown | undefined
+  current: FigureRun | undefined
   readonly figure: Figure
-  private readonly around: Surroundings
-  /** What was shown before each change of the setting. */
-  private past: Shown[] = []
-  private making: Promise<void> | undefined
-  private isSeen = false
-  /** Whether it is to play while in sight; undefined: a live one does, unless the reader wants no motion. */
-  private wish: 'play' | 'pause' | undefined
-  /** How often a whole run is still to be shown by itself: never, once the reader has touched it. */
-  private showings = SHOWINGS
+  private readonly options: FigureControllerOptions
+  /** The run before each change of the setting. */
+  private undoStack: FigureRun[] = []
+  private pendingLoad: Promise<void> | undefined
+  private isVisible = false
+  /** Whether to play while visible. If `undefined`, a live figure plays unless reduced motion is preferred. */
+  private intent: 'play' | 'pause' | undefined
+  /** Remaining autoplays of a figure with `runs: whole`. Set to 0 when the reader interacts. */
+  private autoplaysLeft = AUTOPLAY_COUNT
   private readonly timers: Partial<Record<'rest' | 'alone' | 'finger', ReturnType<typeof setTimeout>>> = {}
 
-  constructor(figure: Figure, around: Surroundings) {
+  constructor(figure: Figure, options: FigureControllerOptions) {
     this.figure = figure
-    this.around = around
+    this.options = options
     this.setting = getDefaultSetting(figure)
   }
 
   get canUndo(): boolean {
-    return this.past.length > 0 || this.isActedOn
+    return this.undoStack.length > 0 || this.hasUserActions
   }
 
-  /** Of a whole run that has not yet come to what its sentence says: how far it is, from 0 to 1. */
-  get shareShown(): number | undefined {
-    if (!this.shown || this.isLive) return undefined
-    const { player, at } = this.shown
-    const goal = this.isActedOn ? player.run().plan.endsAt : at
-    return player.getState().at < goal ? player.getState().at / goal : undefined
+  /** Progress (0 to 1) towards the figure's result. `undefined` once it is reached, and for a live figure. */
+  get progress(): number | undefined {
+    if (!this.current || this.isLive) return undefined
+    const { player, at } = this.current
+    const target = this.hasUserActions ? player.run().plan.endsAt : at
+    return player.getState().at < target ? player.getState().at / target : undefined
   }
 
   private get isLive(): boolean {
     return this.figure.runs === 'live'
   }
 
-  private get isActedOn(): boolean {
-    return this.shown?.player.getState().canUndo === true
+  private get hasUserActions(): boolean {
+    return this.current?.player.getState().canUndo === true
   }
 
-  /** Resolves once the run of the present setting is shown, or has failed. */
-  wake(): Promise<void> {
-    this.making ??= this.catchUp()
-      .catch(this.around.fail)
-      .finally(() => (this.making = undefined))
-    return this.making
+  /** Resolves once the run for the current setting is shown, or has failed. */
+  ensureLoaded(): Promise<void> {
+    this.pendingLoad ??= this.loadLatest()
+      .catch(this.options.showError)
+      .finally(() => (this.pendingLoad = undefined))
+    return this.pendingLoad
   }
 
-  see(isSeen: boolean): void {
-    this.isSeen = isSeen
-    if (!isSeen) this.leaveAlone()
-    this.steer()
+  setVisible(isVisible: boolean): void {
+    this.isVisible = isVisible
+    if (!isVisible) this.scheduleReset()
+    this.syncPlayback()
   }
 
-  /** The reader goes on in the prose beside it, which may speak of what they have done: it is not left alone. */
-  attend(): void {
-    if (this.isSeen) this.leaveAlone()
+  /** Restarts the idle timer, because the prose being read may refer to the reader's changes. */
+  postponeReset(): void {
+    if (this.isVisible) this.scheduleReset()
   }
 
-  /** `isMore`: of the same drag, which is taken back as one. */
-  set(name: string, value: number | string, isMore = false): void {
+  /** Changes one control. With `isSameDrag`, the change joins the previous undo step. */
+  set(name: string, value: number | string, isSameDrag = false): void {
     if (this.setting[name] === value) return
-    this.touched()
-    if (!isMore && this.shown && this.past.at(-1) !== this.shown) this.past.push(this.shown)
+    this.recordInteraction()
+    if (!isSameDrag && this.current && this.undoStack.at(-1) !== this.current) this.undoStack.push(this.current)
     this.setting = { ...this.setting, [name]: value }
-    this.around.onChange()
-    if (this.figure.table) this.after('finger', FINGER_RESTS_MS, () => void this.wake())
-    else void this.wake()
+    this.options.onChange()
+    if (this.figure.table) this.setTimer('finger', DRAG_DEBOUNCE_MS, () => void this.ensureLoaded())
+    else void this.ensureLoaded()
   }
 
-  /** A verb of the prose. A run that has played untouched for most of its time begins again for it. */
-  async say(act: string): Promise<void> {
-    await this.wake()
-    if (!this.shown) return
-    const { player, at } = this.shown
+  /** Runs an action named in the prose. First restarts an untouched live run that is more than half over. */
+  async runAction(name: string): Promise<void> {
+    await this.ensureLoaded()
+    if (!this.current) return
+    const { player, at } = this.current
     const isLate = player.getState().at > (at + player.run().plan.endsAt) / 2
-    if (this.isLive && !this.isActedOn && isLate) this.afresh()
-    this.act(...(this.figure.acts[act] ?? []))
+    if (this.isLive && !this.hasUserActions && isLate) this.restart()
+    this.intervene(...(this.figure.acts[name] ?? []))
   }
 
-  /** At the playhead; a whole run that is over is played again with it. Throws a `ScenarioError`. */
-  act(...lines: readonly UntimedIntervention[]): void {
-    if (!this.shown) return
-    const { player, setting } = this.shown
-    this.touched()
+  /** Intervenes at the playhead, rewinding first if a non-live figure has ended. May throw `ScenarioError`. */
+  intervene(...interventions: readonly UntimedIntervention[]): void {
+    if (!this.current) return
+    const { player, setting } = this.current
+    this.recordInteraction()
     if (!this.isLive && player.getState().status === 'ended') player.seekToStart()
-    player.intervene(...lines)
-    if (this.around.isStill() && this.wish !== 'play')
+    player.intervene(...interventions)
+    if (this.options.prefersReducedMotion() && this.intent !== 'play')
       return this.isLive ? seekToKeyMoment(this.figure, setting, player) : player.seekToEnd()
-    this.wish = 'play'
-    // At its end, this lets it go on.
+    this.intent = 'play'
+    // If the run has ended, this extends it.
     player.play()
-    this.steer()
+    this.syncPlayback()
   }
 
-  /** The last act or change of the setting, whichever came later. */
+  /** Undoes the latest intervention or change of setting. */
   undo(): void {
-    if (!this.shown) return
-    const { player, inherited } = this.shown
-    this.touched()
-    const before = player.session().past.length > inherited ? undefined : this.past.pop()
-    if (before) {
-      this.setting = before.setting
-      this.show(before)
+    if (!this.current) return
+    const { player, replayedActions } = this.current
+    this.recordInteraction()
+    const previous = player.session().past.length > replayedActions ? undefined : this.undoStack.pop()
+    if (previous) {
+      this.setting = previous.setting
+      this.show(previous)
     } else player.undo()
-    this.stand()
-    this.steer()
+    this.seekToResult()
+    this.syncPlayback()
   }
 
-  /** Play or Pause. A whole run that is over plays from its beginning. */
+  /** Toggles play and pause. A finished run restarts. */
   async toggle(): Promise<void> {
-    await this.wake()
-    if (!this.shown) return
-    const { player } = this.shown
+    await this.ensureLoaded()
+    if (!this.current) return
+    const { player } = this.current
     const { status } = player.getState()
-    this.showings = 0
-    this.wish = status === 'playing' ? 'pause' : 'play'
-    if (!this.isLive && this.shareShown === undefined) player.seekToStart()
-    else if (status === 'ended') this.afresh()
-    this.steer()
+    this.autoplaysLeft = 0
+    this.intent = status === 'playing' ? 'pause' : 'play'
+    if (!this.isLive && this.progress === undefined) player.seekToStart()
+    else if (status === 'ended') this.restart()
+    this.syncPlayback()
   }
 
-  /** Puts a whole run where it shows what its sentence says. */
-  stand(): void {
-    if (!this.shown || this.isLive) return
-    this.wish = undefined
-    this.shown.player.seek(this.isActedOn ? Infinity : this.shown.at)
+  /** Seeks to the moment that the caption describes. Does nothing for a live figure. */
+  seekToResult(): void {
+    if (!this.current || this.isLive) return
+    this.intent = undefined
+    this.current.player.seek(this.hasUserActions ? Infinity : this.current.at)
   }
 
   stop(): void {
-    this.isSeen = false
-    this.steer()
+    this.isVisible = false
+    this.syncPlayback()
     Object.values(this.timers).forEach(clearTimeout)
   }
 
-  /** Each run that was begun is shown, so that the stage follows a finger that never rests. */
-  private async catchUp(): Promise<void> {
+  /** Simulates until the run matches the setting. Shows intermediate runs too, so the stage updates during a drag. */
+  private async loadLatest(): Promise<void> {
     const { figure } = this
-    while (!this.shown || getSettingKey(figure, this.shown.setting) !== getSettingKey(figure, this.setting)) {
+    while (!this.current || getSettingKey(figure, this.current.setting) !== getSettingKey(figure, this.setting)) {
       const { setting } = this
-      const scenario = buildFigureScenario(figure, this.around.origin, setting)
-      const run = Run.create(scenario, await this.around.protocolOf(scenario))
+      const scenario = buildFigureScenario(figure, this.options.origin, setting)
+      const run = Run.create(scenario, await this.options.loadProtocol(scenario))
       const at = getFigureStartTime(figure, scenario)
-      await playUntil(run, this.isLive ? at : Infinity)
-      const player = this.playerOf(run, setting, at)
-      // The prose goes on: the same cut, with another rule.
-      if (this.shown && this.isLive && this.isActedOn) doAgain(this.shown.player, player)
-      this.show({ setting, at, player, inherited: player.session().past.length })
-      this.showByItself()
+      await simulateUntil(run, this.isLive ? at : Infinity)
+      const player = this.createFigurePlayer(run, setting, at)
+      // Keep the reader's faults when the setting changes, as the prose expects.
+      if (this.current && this.isLive && this.hasUserActions) replayUserActions(this.current.player, player)
+      this.show({ setting, at, player, replayedActions: player.session().past.length })
+      this.autoplay()
     }
   }
 
-  private playerOf(run: Run, setting: FigureSetting, at: Micros): Player {
+  private createFigurePlayer(run: Run, setting: FigureSetting, at: Micros): Player {
     const player = createPlayer({ run, at })
-    if (!this.isLive) player.setSpeed(speedOfShowing(run.plan, at))
-    else if (this.around.isStill() && this.wish !== 'play') {
+    if (!this.isLive) player.setSpeed(getAutoplaySpeed(run.plan, at))
+    else if (this.options.prefersReducedMotion() && this.intent !== 'play') {
       if (Object.keys(this.figure.acts).length > 0) skipWarmUp(player)
       else seekToKeyMoment(this.figure, setting, player)
     }
-    const whileShown = (hear: () => void) => () => (player === this.shown?.player ? hear() : undefined)
-    player.subscribe(whileShown(() => this.heard()))
-    player.onFrame(whileShown(() => this.standIfThere()))
+    const ifCurrent = (listener: () => void) => () => (player === this.current?.player ? listener() : undefined)
+    player.subscribe(ifCurrent(() => this.handlePlayerChange()))
+    player.onFrame(ifCurrent(() => this.stopAtResult()))
     return player
   }
 
-  private show(shown: Shown): void {
-    const before = this.shown
-    this.shown = shown
-    before?.player.pause()
-    if (!this.isLive) this.wish = undefined
-    this.heard()
-    this.steer()
+  private show(next: FigureRun): void {
+    const previous = this.current
+    this.current = next
+    previous?.player.pause()
+    if (!this.isLive) this.intent = undefined
+    this.handlePlayerChange()
+    this.syncPlayback()
   }
 
-  private heard(): void {
+  private handlePlayerChange(): void {
     if (this.isLive) {
       clearTimeout(this.timers.rest)
-      const isOver = this.shown?.player.getState().status === 'ended'
-      if (isOver && !this.isActedOn && this.mayPlay()) this.after('rest', REST_MS, () => this.afresh())
+      const isOver = this.current?.player.getState().status === 'ended'
+      if (isOver && !this.hasUserActions && this.shouldPlay())
+        this.setTimer('rest', RESTART_DELAY_MS, () => this.restart())
     }
-    this.around.onChange()
+    this.options.onChange()
   }
 
-  private showByItself(): void {
-    const { shown, figure } = this
-    if (!shown || this.showings === 0 || this.around.isStill()) return
-    if (!isShownUnasked(figure, shown.player.run().plan, shown.at)) return
-    this.showings -= 1
-    shown.player.seekToStart()
-    this.wish = 'play'
-    this.steer()
+  private autoplay(): void {
+    const { current, figure } = this
+    if (!current || this.autoplaysLeft === 0 || this.options.prefersReducedMotion()) return
+    if (!shouldAutoplay(figure, current.player.run().plan, current.at)) return
+    this.autoplaysLeft -= 1
+    current.player.seekToStart()
+    this.intent = 'play'
+    this.syncPlayback()
   }
 
-  private standIfThere(): void {
-    if (this.isLive || this.wish !== 'play' || this.isActedOn || this.shareShown !== undefined) return
-    this.stand()
-    this.after('rest', BETWEEN_SHOWINGS_MS, () => (this.isSeen ? this.showByItself() : undefined))
+  private stopAtResult(): void {
+    if (this.isLive || this.intent !== 'play' || this.hasUserActions || this.progress !== undefined) return
+    this.seekToResult()
+    this.setTimer('rest', AUTOPLAY_PAUSE_MS, () => (this.isVisible ? this.autoplay() : undefined))
   }
 
-  private mayPlay(): boolean {
-    return this.wish ? this.wish === 'play' : this.isLive && !this.around.isStill()
+  private shouldPlay(): boolean {
+    return this.intent ? this.intent === 'play' : this.isLive && !this.options.prefersReducedMotion()
   }
 
-  /** Only what is in sight plays. */
-  private steer(): void {
-    const player = this.shown?.player
-    if (!this.isSeen || !this.mayPlay()) player?.pause()
+  /** Plays or pauses the player. A figure plays only while it is visible. */
+  private syncPlayback(): void {
+    const player = this.current?.player
+    if (!this.isVisible || !this.shouldPlay()) player?.pause()
     else if (player?.getState().status === 'paused') player.play()
   }
 
-  /** The same setting, without what was done. */
-  private afresh(): void {
-    if (!this.shown) return
-    const { player, setting, at } = this.shown
+  /** Restarts with the same setting, discarding the reader's interventions. */
+  private restart(): void {
+    if (!this.current) return
+    const { player, setting, at } = this.current
     const first = player.session().past[0] ?? player.session()
     const run = first.runs[first.shown]?.run ?? player.run()
-    this.show({ setting, at, player: this.playerOf(run, setting, at), inherited: 0 })
+    this.show({ setting, at, player: this.createFigurePlayer(run, setting, at), replayedActions: 0 })
   }
 
-  private touched(): void {
-    this.showings = 0
-    this.leaveAlone()
+  private recordInteraction(): void {
+    this.autoplaysLeft = 0
+    this.scheduleReset()
   }
 
-  /** Out of sight all begins again. In sight a number stays where the reader has put it, and so does what stands still. */
-  private leaveAlone(): void {
-    this.after('alone', ALONE_MS, () => {
-      if (this.isActedOn && (!this.isSeen || (this.isLive && this.mayPlay()))) this.afresh()
-      if (this.isSeen || this.past.length === 0) return
-      this.past = []
+  /** Schedules a reset for when the reader is idle. A visible figure keeps its setting. */
+  private scheduleReset(): void {
+    this.setTimer('alone', IDLE_RESET_MS, () => {
+      if (this.hasUserActions && (!this.isVisible || (this.isLive && this.shouldPlay()))) this.restart()
+      if (this.isVisible || this.undoStack.length === 0) return
+      this.undoStack = []
       this.setting = getDefaultSetting(this.figure)
-      this.around.onChange()
-      void this.wake()
+      this.options.onChange()
+      void this.ensureLoaded()
     })
   }
 
-  private after(timer: keyof FigureController['timers'], delayMs: number, go: () => void): void {
+  private setTimer(timer: keyof FigureController['timers'], delayMs: number, callback: () => void): void {
     clearTimeout(this.timers[timer])
-    this.timers[timer] = setTimeout(go, delayMs)
+    this.timers[timer] = setTimeout(callback, delayMs)
   }
 }
 
-/** In turns, so that the page scrolls on meanwhile. */
-function playUntil({ timeline }: Run, at: Micros): Promise<void> {
+/** Simulates up to `at` in time slices, so that the page keeps scrolling. */
+function simulateUntil({ timeline }: Run, at: Micros): Promise<void> {
   return runTimeSliced(() => timeline.frontier.at >= at || !timeline.advanceStep())
 }

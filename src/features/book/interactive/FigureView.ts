@@ -7,151 +7,157 @@ import { mountStrip } from '../../../ui/timeline/strip/mount-strip.ts'
 import { subscribeThrottled } from '../../../ui/state/throttled-subscribe.ts'
 import { startAnimationLoop } from '../../../ui/state/animation-loop.ts'
 import { strings } from '../strings.ts'
-import { leadToLab } from './lab-link.ts'
-import { FigureController, type Surroundings } from './FigureController.ts'
+import { attachLabLink } from './lab-link.ts'
+import { FigureController, type FigureControllerOptions } from './FigureController.ts'
 
-export interface Page extends Pick<Surroundings, 'origin' | 'protocolOf' | 'isStill'> {
-  /** As `labFrom` gives it. */
-  readonly lab: string
-  /** Hears every change of what is set or said. */
+export interface FigureViewOptions extends Pick<
+  FigureControllerOptions,
+  'origin' | 'loadProtocol' | 'prefersReducedMotion'
+> {
+  readonly labUrl: string
+  /** Called when the setting or the caption changes. */
   readonly onChange: (view: FigureView) => void
-  /** Hears that the reader has acted on the stage, or pressed one of its buttons. */
-  readonly onTouch: (view: FigureView) => void
+  /** Called when the reader intervenes on the stage or presses Undo. */
+  readonly onInteract: (view: FigureView) => void
   readonly signal: AbortSignal
 }
 
-/** Words of the prose that belong to a figure. */
-export interface Handle {
+/** An element in the prose that controls a figure. */
+export interface ProseControl {
   readonly element: HTMLElement
   readonly view: FigureView
-  /** To be called when the reader has done something by it. */
-  readonly touch: () => void
+  /** Must be called after the reader uses the control. */
+  readonly onInteract: () => void
   readonly signal: AbortSignal
 }
 
-type Parts = Pick<HTMLElementTagNameMap, 'a' | 'button' | 'span'> & Pick<SVGElementTagNameMap, 'svg'>
+type PartElements = Pick<HTMLElementTagNameMap, 'a' | 'button' | 'span'> & Pick<SVGElementTagNameMap, 'svg'>
 
-/** What the lab would say: needed only after a touch that the figure has no sentence for. */
-let lab: Awaited<ReturnType<typeof importLab>> | undefined
-const importLab = () => import('../../../view-model/essay/figure-caption.ts')
-const loadLab = async () => (lab = await importLab())
+/** The lab's caption generator. Loaded lazily: it is needed only for states with no authored caption. */
+let captionModule: Awaited<ReturnType<typeof importCaptionModule>> | undefined
+const importCaptionModule = () => import('../../../view-model/essay/figure-caption.ts')
+const loadCaptionModule = async () => (captionModule = await importCaptionModule())
 
-/** One `figure.essay-figure` of the page, kept as its run is: the stage, the sentence and the three tools. */
+/** Keeps one `figure.essay-figure` element (stage, caption and buttons) in sync with its controller. */
 export class FigureView {
-  readonly running: FigureController
-  readonly box: HTMLElement
-  sentence: FigureCaption = { lead: '', rest: '' }
+  readonly controller: FigureController
+  readonly element: HTMLElement
+  caption: FigureCaption = { lead: '', rest: '' }
   stage: MountedFigure | undefined
-  private readonly page: Page
+  private readonly options: FigureViewOptions
   private player: Player | undefined
-  private stops: (() => void)[] = []
+  private cleanups: (() => void)[] = []
 
-  constructor(box: HTMLElement, figure: Figure, page: Page) {
-    this.box = box
-    this.page = page
-    const running = new FigureController(figure, { ...page, onChange: () => this.update(), fail: this.fail })
-    this.running = running
-    const { signal } = page
-    this.part('button', '[data-tool="play"]').addEventListener('click', () => void running.toggle(), {
+  constructor(element: HTMLElement, figure: Figure, options: FigureViewOptions) {
+    this.element = element
+    this.options = options
+    const controller = new FigureController(figure, {
+      ...options,
+      onChange: () => this.update(),
+      showError: this.showError,
+    })
+    this.controller = controller
+    const { signal } = options
+    this.getPart('button', '[data-tool="play"]').addEventListener('click', () => void controller.toggle(), {
       signal,
     })
-    const back = () => {
-      running.undo()
-      page.onTouch(this)
+    const undo = () => {
+      controller.undo()
+      options.onInteract(this)
     }
-    this.part('button', '[data-tool="back"]').addEventListener('click', back, { signal })
-    // It is there by the time that a hand has done something; if it fails, it is asked for again then.
-    box.addEventListener('pointerenter', () => void loadLab().catch(() => {}), { signal, once: true })
-    leadToLab(this.part('a', '[data-tool="lab"]'), running, page)
+    this.getPart('button', '[data-tool="back"]').addEventListener('click', undo, { signal })
+    // Preload before the first interaction. On failure, `updateCaption` tries again.
+    element.addEventListener('pointerenter', () => void loadCaptionModule().catch(() => {}), { signal, once: true })
+    attachLabLink(this.getPart('a', '[data-tool="lab"]'), controller, options)
     signal.addEventListener('abort', () => {
-      running.stop()
+      controller.stop()
       this.unmount()
     })
   }
 
-  /** What the engine refuses is said in its words. */
-  readonly fail = (error: unknown): void => {
-    const isRefused = error instanceof ScenarioError
-    if (!isRefused) reportError(error)
+  /** Shows an error in the caption: a `ScenarioError`'s own message, otherwise a generic one. */
+  readonly showError = (error: unknown): void => {
+    const isScenarioError = error instanceof ScenarioError
+    if (!isScenarioError) reportError(error)
     this.player?.pause()
-    this.box.toggleAttribute('data-failed', true)
-    this.say({ lead: '', rest: isRefused ? error.message : strings.cannotShow() })
+    this.element.toggleAttribute('data-failed', true)
+    this.setCaption({ lead: '', rest: isScenarioError ? error.message : strings.figureFailed() })
   }
 
-  private part<Tag extends keyof Parts>(tag: Tag, which = ''): Parts[Tag] {
-    const query = tag + which
-    const part = this.box.querySelector<Parts[Tag]>(query)
+  private getPart<Tag extends keyof PartElements>(tag: Tag, selector = ''): PartElements[Tag] {
+    const query = tag + selector
+    const part = this.element.querySelector<PartElements[Tag]>(query)
     if (!part) throw new Error(`A figure has no ${query}`)
     return part
   }
 
   private update(): void {
-    if (this.page.signal.aborted) return
-    const { shown, canUndo } = this.running
-    if (shown && shown.player !== this.player) this.mount(shown.player)
-    const isPlaying = shown?.player.getState().status === 'playing'
-    this.part('button', '[data-tool="play"]').toggleAttribute('data-playing', isPlaying)
-    this.part('span', ':is([data-tool="play"] *)').textContent = isPlaying ? strings.pause() : strings.play()
-    const back = this.part('button', '[data-tool="back"]')
-    back.setAttribute('aria-disabled', String(!canUndo))
-    back.tabIndex = canUndo ? 0 : -1
-    this.showShare()
-    this.look()
-    this.page.onChange(this)
+    if (this.options.signal.aborted) return
+    const { current, canUndo } = this.controller
+    if (current && current.player !== this.player) this.mount(current.player)
+    const isPlaying = current?.player.getState().status === 'playing'
+    this.getPart('button', '[data-tool="play"]').toggleAttribute('data-playing', isPlaying)
+    this.getPart('span', ':is([data-tool="play"] *)').textContent = isPlaying ? strings.pause() : strings.play()
+    const undoButton = this.getPart('button', '[data-tool="back"]')
+    undoButton.setAttribute('aria-disabled', String(!canUndo))
+    undoButton.tabIndex = canUndo ? 0 : -1
+    this.updateProgress()
+    this.updateCaption()
+    this.options.onChange(this)
   }
 
   private mount(player: Player): void {
     this.unmount()
     this.player = player
-    const { running, fail } = this
-    const onAct = (...lines: readonly UntimedIntervention[]) => {
+    const { controller, showError: onError } = this
+    const onIntervene = (...interventions: readonly UntimedIntervention[]) => {
       try {
-        running.act(...lines)
-        this.page.onTouch(this)
+        controller.intervene(...interventions)
+        this.options.onInteract(this)
       } catch (error) {
-        fail(error)
+        onError(error)
       }
     }
-    const svg = this.part('svg', '.essay-live')
-    const { strip, table } = running.figure
-    // What is said of many runs would be untrue of one that was touched.
-    const options = { onIntervene: table ? undefined : onAct, onError: fail }
-    this.stage = strip ? mountStrip(svg, player.run(), strip) : mountFigure(svg, player, options)
-    this.stops = [this.stage.unmount, startAnimationLoop(player, fail)]
-    if (running.figure.runs === 'live') this.stops.push(subscribeThrottled(player, () => this.look()))
-    else this.stops.push(player.onFrame(() => this.showShare()))
-    this.box.toggleAttribute('data-awake', true)
+    const svg = this.getPart('svg', '.essay-live')
+    const { strip, table } = controller.figure
+    // A table summarizes many runs, so an intervention in one run would make the caption wrong.
+    const mountOptions = { onIntervene: table ? undefined : onIntervene, onError }
+    this.stage = strip ? mountStrip(svg, player.run(), strip) : mountFigure(svg, player, mountOptions)
+    this.cleanups = [this.stage.unmount, startAnimationLoop(player, onError)]
+    if (controller.figure.runs === 'live') this.cleanups.push(subscribeThrottled(player, () => this.updateCaption()))
+    else this.cleanups.push(player.onFrame(() => this.updateProgress()))
+    this.element.toggleAttribute('data-awake', true)
   }
 
-  /** A whole run's sentence is of its end: it stands back until the run has come there. */
-  private showShare(): void {
-    const share = this.running.shareShown
-    this.box.toggleAttribute('data-on-its-way', share !== undefined)
-    this.part('span', '.essay-way').style.scale = `${share ?? 1} 1`
+  /** Updates the progress bar. The caption describes the result, so it is dimmed until the run gets there. */
+  private updateProgress(): void {
+    const progress = this.controller.progress
+    this.element.toggleAttribute('data-on-its-way', progress !== undefined)
+    this.getPart('span', '.essay-way').style.scale = `${progress ?? 1} 1`
   }
 
   private unmount(): void {
-    for (const stop of this.stops.splice(0)) stop()
+    for (const cleanup of this.cleanups.splice(0)) cleanup()
   }
 
-  private look(): undefined {
-    const { figure, setting, shown } = this.running
-    const ahead = shown?.setting === setting ? undefined : getPrecomputedCaption(figure, setting)
-    if (ahead) this.say(ahead)
-    if (ahead || !shown) return
-    const [run, { moment }] = [shown.player.run(), shown.player.getState()]
-    const sentence = (lab?.getFigureCaption ?? getAuthoredCaption)(figure, shown.setting, run, moment)
-    // Nothing is said rather than what was true before.
-    this.say(sentence ?? { lead: '', rest: '' })
-    if (!sentence) loadLab().then(() => this.look(), this.fail)
+  private updateCaption(): undefined {
+    const { figure, setting, current } = this.controller
+    const precomputed = current?.setting === setting ? undefined : getPrecomputedCaption(figure, setting)
+    if (precomputed) this.setCaption(precomputed)
+    if (precomputed || !current) return
+    const [run, { moment }] = [current.player.run(), current.player.getState()]
+    const caption = (captionModule?.getFigureCaption ?? getAuthoredCaption)(figure, current.setting, run, moment)
+    // An empty caption is better than a stale one.
+    this.setCaption(caption ?? { lead: '', rest: '' })
+    if (!caption) loadCaptionModule().then(() => this.updateCaption(), this.showError)
   }
 
-  private say(sentence: FigureCaption): void {
-    const { lead, rest } = sentence
-    if (lead === this.sentence.lead && rest === this.sentence.rest) return
-    this.sentence = sentence
+  private setCaption(caption: FigureCaption): void {
+    const { lead, rest } = caption
+    if (lead === this.caption.lead && rest === this.caption.rest) return
+    this.caption = caption
     const bold = Object.assign(document.createElement('b'), { textContent: lead })
-    this.part('span', '.essay-live').replaceChildren(bold, rest)
-    this.page.onChange(this)
+    this.getPart('span', '.essay-live').replaceChildren(bold, rest)
+    this.options.onChange(this)
   }
 }

@@ -2,18 +2,17 @@ import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { Figure } from '../../../view-model/essay/figure.ts'
 
-/** A whole run is shown from its beginning to its telling moment, so that the reader does not get the ending before the story. */
+/** Autoplay runs a figure from the start to its key moment, so that the reader sees how the outcome came about. */
 
-const SHOWING_MS = 9000
-/** What has to be hurried more is a flicker, and is shown only to those who ask. */
-const FASTEST_UNASKED = 8
+const AUTOPLAY_MS = 9000
+/** Runs that would need a higher autoplay speed flicker, so they play only on request. */
+const MAX_AUTOPLAY_SPEED = 8
 
-/** It is shown so often by itself, and rests so long at its telling moment in between. */
-export const SHOWINGS = 2
-export const BETWEEN_SHOWINGS_MS = 10_000
+export const AUTOPLAY_COUNT = 2
+export const AUTOPLAY_PAUSE_MS = 10_000
 
-/** At which the way to `at` takes no longer than a paragraph does. */
-export const speedOfShowing = ({ pace }: Plan, at: Micros): number => Math.max(1, at / pace / SHOWING_MS)
+/** Returns the speed that reaches `at` within `AUTOPLAY_MS`, about the time it takes to read a paragraph. */
+export const getAutoplaySpeed = ({ pace }: Plan, at: Micros): number => Math.max(1, at / pace / AUTOPLAY_MS)
 
-export const isShownUnasked = ({ runs, strip, table }: Figure, plan: Plan, at: Micros): boolean =>
-  runs === 'whole' && !strip && !table && at > 0 && speedOfShowing(plan, at) <= FASTEST_UNASKED
+export const shouldAutoplay = ({ runs, strip, table }: Figure, plan: Plan, at: Micros): boolean =>
+  runs === 'whole' && !strip && !table && at > 0 && getAutoplaySpeed(plan, at) <= MAX_AUTOPLAY_SPEED

@@ -1,107 +1,110 @@
-import { originOf, type FigureData } from '../chapter.ts'
-import { FigureView, type Page } from './FigureView.ts'
-import { handleWords } from './handles.ts'
-import { fitForPrint } from './print.ts'
-import { voiceIn } from './announcer.ts'
+import { getFigureScenario, type FigureData } from '../chapter.ts'
+import { FigureView, type FigureViewOptions } from './FigureView.ts'
+import { attachProseControl } from './prose-controls.ts'
+import { fitFiguresForPrint } from './print.ts'
+import { createCaptionAnnouncer } from './announcer.ts'
 import '../essay.css'
 import '../figure.css'
 
-/** Of a figure, so much is in sight while it plays. */
-const SEEN = 0.35
-const BETWEEN_WAKING_MS = 1200
+/** Fraction of a figure that must be visible for it to play. */
+const MIN_VISIBLE_RATIO = 0.35
+const PRELOAD_INTERVAL_MS = 1200
 
-/** Brings the figures of an `Article` to life, each when it comes near, until the returned function is called. */
+/** Makes the figures of an `EssayArticle` interactive, loading each lazily. Returns a cleanup function. */
 export function hydrateFigures(
   article: HTMLElement,
-  cast: FigureData,
-  from: Pick<Page, 'lab' | 'protocolOf'>,
+  data: FigureData,
+  options: Pick<FigureViewOptions, 'labUrl' | 'loadProtocol'>,
 ): () => void {
-  const stopping = new AbortController()
-  const { signal } = stopping
-  const reduced = matchMedia('(prefers-reduced-motion: reduce)')
-  const speak = voiceIn(article, signal)
-  const showing = new Map<FigureView, readonly (() => void)[]>()
-  let touched: FigureView | undefined
-  const onTouch = (view: FigureView) => {
-    touched = view
-    speak(view.sentence, true)
+  const abort = new AbortController()
+  const { signal } = abort
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
+  const announce = createCaptionAnnouncer(article, signal)
+  const refreshers = new Map<FigureView, readonly (() => void)[]>()
+  let activeView: FigureView | undefined
+  const onInteract = (view: FigureView) => {
+    activeView = view
+    announce(view.caption, true)
   }
   const onChange = (view: FigureView) => {
-    for (const show of showing.get(view) ?? []) show()
-    if (view === touched && isInSight(view.box)) speak(view.sentence, false)
+    for (const refresh of refreshers.get(view) ?? []) refresh()
+    if (view === activeView && isInViewport(view.element)) announce(view.caption, false)
   }
-  const page = { ...from, isStill: () => reduced.matches, onChange, onTouch, signal }
+  const viewOptions = { ...options, prefersReducedMotion: () => reducedMotion.matches, onChange, onInteract, signal }
 
-  for (const figure of cast.figures) {
-    const box = article.querySelector<HTMLElement>(`[data-name="${figure.name}"]`)
-    if (!box) continue
-    const view = new FigureView(box, figure, { ...page, origin: originOf(cast, figure) })
-    const touch = () => {
-      onTouch(view)
-      if (!isInSight(box) || isSentenceBelow(box)) bringIntoSight(box, reduced.matches)
+  for (const figure of data.figures) {
+    const figureElement = article.querySelector<HTMLElement>(`[data-name="${figure.name}"]`)
+    if (!figureElement) continue
+    const view = new FigureView(figureElement, figure, { ...viewOptions, origin: getFigureScenario(data, figure) })
+    const onUse = () => {
+      onInteract(view)
+      if (!isInViewport(figureElement) || isCaptionBelowFold(figureElement))
+        scrollToFigure(figureElement, reducedMotion.matches)
     }
-    const words = [...article.querySelectorAll<HTMLElement>(`[data-of="${figure.name}"]`)]
-    showing.set(
+    const controls = [...article.querySelectorAll<HTMLElement>(`[data-of="${figure.name}"]`)]
+    refreshers.set(
       view,
-      words.flatMap((element) => handleWords({ element, view, touch, signal }) ?? []),
+      controls.flatMap((element) => attachProseControl({ element, view, onInteract: onUse, signal }) ?? []),
     )
     onChange(view)
-    watch(view, signal)
+    observeVisibility(view, signal)
   }
 
-  const takeBack = (event: KeyboardEvent) => {
-    const isAsked = event.key.toLowerCase() === (event.ctrlKey || event.metaKey ? 'z' : 'u')
-    if (!isAsked || !touched || !isInSight(touched.box)) return
+  const onKeyDown = (event: KeyboardEvent) => {
+    const isUndoKey = event.key.toLowerCase() === (event.ctrlKey || event.metaKey ? 'z' : 'u')
+    if (!isUndoKey || !activeView || !isInViewport(activeView.element)) return
     event.preventDefault()
-    touched.running.undo()
-    onTouch(touched)
+    activeView.controller.undo()
+    onInteract(activeView)
   }
-  addEventListener('keydown', takeBack, { signal })
-  const tellAll = (what: 'attend' | 'stand') => () => showing.forEach((_, { running }) => running[what]())
-  addEventListener('scroll', tellAll('attend'), { signal, passive: true })
-  addEventListener('beforeprint', tellAll('stand'), { signal })
-  fitForPrint(article, signal)
-  void wakeInTurn([...showing.keys()], signal)
-  return () => stopping.abort()
+  addEventListener('keydown', onKeyDown, { signal })
+  const callOnAll = (method: 'postponeReset' | 'seekToResult') => () =>
+    refreshers.forEach((_, { controller }) => controller[method]())
+  addEventListener('scroll', callOnAll('postponeReset'), { signal, passive: true })
+  addEventListener('beforeprint', callOnAll('seekToResult'), { signal })
+  fitFiguresForPrint(article, signal)
+  void preloadFigures([...refreshers.keys()], signal)
+  return () => abort.abort()
 }
 
-/** While the beginning is read, so that little is left to be done during a scroll. */
-async function wakeInTurn(views: readonly FigureView[], signal: AbortSignal): Promise<void> {
-  for (const { running } of views) {
+/** Simulates the figures one by one while the introduction is read, so that scrolling stays smooth. */
+async function preloadFigures(views: readonly FigureView[], signal: AbortSignal): Promise<void> {
+  for (const { controller } of views) {
     await new Promise((resolve) => {
-      setTimeout(resolve, BETWEEN_WAKING_MS)
+      setTimeout(resolve, PRELOAD_INTERVAL_MS)
     })
     if (signal.aborted) return
-    await running.wake()
+    await controller.ensureLoaded()
   }
 }
 
-/** Its run is made a screen ahead at the latest, and plays while it is in sight. */
-function watch({ box, running }: FigureView, signal: AbortSignal): void {
+/** Loads a figure when it is within one screen of the viewport, and plays it while it is visible. */
+function observeVisibility({ element, controller }: FigureView, signal: AbortSignal): void {
   const near = new IntersectionObserver(
     (entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return
       near.disconnect()
-      void running.wake()
+      void controller.ensureLoaded()
     },
     { rootMargin: '100% 0px' },
   )
-  const seen = new IntersectionObserver((entries) => running.see((entries.at(-1)?.intersectionRatio ?? 0) >= SEEN), {
-    threshold: SEEN,
-  })
-  for (const observer of [near, seen]) {
-    observer.observe(box)
+  const visible = new IntersectionObserver(
+    (entries) => controller.setVisible((entries.at(-1)?.intersectionRatio ?? 0) >= MIN_VISIBLE_RATIO),
+    { threshold: MIN_VISIBLE_RATIO },
+  )
+  for (const observer of [near, visible]) {
+    observer.observe(element)
     signal.addEventListener('abort', () => observer.disconnect())
   }
 }
 
-function isInSight(box: HTMLElement): boolean {
-  const { top, bottom, height } = box.getBoundingClientRect()
+function isInViewport(element: HTMLElement): boolean {
+  const { top, bottom, height } = element.getBoundingClientRect()
   return Math.min(bottom, innerHeight) - Math.max(top, 0) >= 0.75 * Math.min(height, innerHeight)
 }
 
-const isSentenceBelow = (box: HTMLElement): boolean =>
-  (box.querySelector('.essay-said')?.getBoundingClientRect().bottom ?? 0) > innerHeight
+const isCaptionBelowFold = (element: HTMLElement): boolean =>
+  (element.querySelector('.essay-said')?.getBoundingClientRect().bottom ?? 0) > innerHeight
 
-const bringIntoSight = (box: HTMLElement, isAtOnce: boolean): void =>
-  box.scrollIntoView({ block: 'nearest', behavior: isAtOnce ? 'instant' : 'smooth' })
+const scrollToFigure = (element: HTMLElement, isInstant: boolean): void =>
+  element.scrollIntoView({ block: 'nearest', behavior: isInstant ? 'instant' : 'smooth' })

@@ -13,7 +13,7 @@ import { linkAtOnce } from '../../share/linkTo.ts'
 const AT_US = 1000
 
 test.each(chapters)(
-  'each figure of $name opens in the lab as the same run, in words that are the book’s',
+  'each figure of $name opens in the lab as the same run, with trusted text',
   async ({ markdown }) => {
     const { figures } = parseEssay(await markdown()).essay
     for (const figure of figures) {
@@ -28,10 +28,10 @@ test.each(chapters)(
         name: figure.name,
         at: opened.moment?.at,
         isSame: isSameRun(opened.scenario, player.run().plan.scenario),
-        isOurs:
+        isTrusted:
           !hasCustomText(opened) ||
-          [opened.origin, opened.scenario].every((each) => hasOnlyKnownText(each, [origin, figures])),
-      }).toEqual({ name: figure.name, at: AT_US, isSame: true, isOurs: true })
+          [opened.origin, opened.scenario].every((linked) => hasOnlyKnownText(linked, [origin, figures])),
+      }).toEqual({ name: figure.name, at: AT_US, isSame: true, isTrusted: true })
     }
   },
 )

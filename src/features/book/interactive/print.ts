@@ -1,5 +1,5 @@
-/** An essay without stills prints its stages as they are, and paper has another size than the screen. */
-export function fitForPrint(article: HTMLElement, signal: AbortSignal): void {
+/** Scales live stages to the paper size while printing. Needed for essays without still images. */
+export function fitFiguresForPrint(article: HTMLElement, signal: AbortSignal): void {
   const stages = [...article.querySelectorAll('.essay-stage:not(:has(.essay-still)) > svg')]
   const sizes = new Map<Element, DOMRectReadOnly>()
   const observer = new ResizeObserver((entries) => {

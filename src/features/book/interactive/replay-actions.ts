@@ -1,16 +1,16 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 
-/** Does to a fresh player what was done to another, each act at its time, and puts it at the same moment. */
-export function doAgain(done: Player, fresh: Player): void {
-  const { past } = done.session()
-  const runs = [...past.map(({ runs: all, shown }) => all[shown]?.run), done.run()]
+/** Replays the user's interventions from `source` on a new player, then seeks it to the same time. */
+export function replayUserActions(source: Player, target: Player): void {
+  const { past } = source.session()
+  const runs = [...past.map(({ runs: sessionRuns, shown }) => sessionRuns[shown]?.run), source.run()]
   const scripts = runs.map((run) => run?.plan.script ?? [])
   for (const [i, script] of scripts.slice(1).entries()) {
-    const lines = script.filter((line) => !scripts[i]?.includes(line))
-    if (!lines[0]) continue
-    fresh.seek(msToMicros(lines[0].atMs))
-    fresh.intervene(...lines)
+    const added = script.filter((intervention) => !scripts[i]?.includes(intervention))
+    if (!added[0]) continue
+    target.seek(msToMicros(added[0].atMs))
+    target.intervene(...added)
   }
-  fresh.seek(done.getState().at)
+  target.seek(source.getState().at)
 }

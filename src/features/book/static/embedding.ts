@@ -1,35 +1,35 @@
 import { snippetOf } from '../../share/embed/snippet.ts'
 import { siteOf } from '../../share/site.ts'
-import { fromBook } from '../addresses.ts'
+import { urlsFromBook } from '../urls.ts'
 
-/** In px. A figure has room for the sentences that act on it; a chapter scrolls in its frame. */
+/** Iframe sizes in px. A figure has room for the prose that controls it; a chapter scrolls. */
 const sizes = { figure: { width: 720, height: 720 }, chapter: { width: 1200, height: 800 } }
 
-/** Keeps the code below the chapter that of what is chosen there. */
-export function offerEmbedding(): void {
-  const choice = document.querySelector<HTMLSelectElement>('.book-teachers select')
+/** Keeps the embed code below the chapter in sync with the selected figure. */
+export function initEmbedCode(): void {
+  const select = document.querySelector<HTMLSelectElement>('.book-teachers select')
   const code = document.querySelector<HTMLTextAreaElement>('.book-teachers textarea')
-  if (!choice || !code) return
-  const site = siteOf(new URL(fromBook.lab, location.href).href, false, import.meta.env.FAULTLINE_URL)
+  if (!select || !code) return
+  const site = siteOf(new URL(urlsFromBook.lab, location.href).href, false, import.meta.env.FAULTLINE_URL)
   if (site.reach === 'nowhere') return
   document.querySelector('[data-reach]')?.toggleAttribute('hidden', site.reach === 'everyone')
-  const write = () => {
-    const figure = choice.value
-    const address = new URL(`book/${location.pathname.split('/').at(-1)}`, site.address)
-    address.search = new URLSearchParams({ embed: '1', ...(figure !== '' && { figure }) }).toString()
-    code.value = snippetOf(address.href, document.title, figure === '' ? sizes.chapter : sizes.figure)
+  const update = () => {
+    const figure = select.value
+    const url = new URL(`book/${location.pathname.split('/').at(-1)}`, site.address)
+    url.search = new URLSearchParams({ embed: '1', ...(figure !== '' && { figure }) }).toString()
+    code.value = snippetOf(url.href, document.title, figure === '' ? sizes.chapter : sizes.figure)
   }
-  write()
-  choice.addEventListener('change', write)
+  update()
+  select.addEventListener('change', update)
   code.addEventListener('focus', () => code.select())
 }
 
-/** Within another page links open a tab of their own. `?figure=` leaves one figure and the blocks that act on it, if there is such a one. */
-export function showEmbedded(article: HTMLElement): void {
+/** Adapts the page to an iframe: links open in a new tab, and `?figure=` shows only that figure and its controls. */
+export function applyEmbedMode(article: HTMLElement): void {
   for (const link of article.querySelectorAll('a')) link.target = '_blank'
   const name = CSS.escape(new URLSearchParams(location.search).get('figure') ?? '')
-  const own = `[data-name="${name}"], [data-of="${name}"]:not([data-node])`
-  const parts = article.querySelectorAll(`:is(.essay-scene, .essay-prose > *):has(${own})`)
+  const selector = `[data-name="${name}"], [data-of="${name}"]:not([data-node])`
+  const parts = article.querySelectorAll(`:is(.essay-scene, .essay-prose > *):has(${selector})`)
   for (const part of parts) part.toggleAttribute('data-alone', true)
   document.documentElement.dataset['embed'] = parts.length > 0 ? 'figure' : 'chapter'
 }

@@ -2,22 +2,22 @@ import '@fontsource-variable/atkinson-hyperlegible-next'
 import '@fontsource-variable/atkinson-hyperlegible-mono'
 import '../../../ui/theme.css'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { fromBook, labFrom } from '../addresses.ts'
+import { urlsFromBook, getFigureLabUrl } from '../urls.ts'
 import { hydrateFigures } from '../interactive/hydrate.ts'
 import type { FigureData } from '../chapter.ts'
-import { takeChapters } from '../custom/files.ts'
-import { offerEmbedding, showEmbedded } from './embedding.ts'
+import { acceptChapterFiles } from '../custom/file-drop.ts'
+import { initEmbedCode, applyEmbedMode } from './embedding.ts'
 
-/** The script of the book's pages. It loads neither React nor the lab. */
+/** Entry point of the book's static pages. Loads neither React nor the main app. */
 
 const article = document.querySelector('article')
-const cast = document.getElementById('cast')?.textContent
-if (article && cast) {
-  if ('embed' in document.documentElement.dataset) showEmbedded(article)
-  hydrateFigures(article, JSON.parse(cast) as FigureData, {
-    lab: labFrom(fromBook, Number(article.dataset['chapter'])),
-    protocolOf: ({ protocol }) => loadProtocol(protocol),
+const figureJson = document.getElementById('cast')?.textContent
+if (article && figureJson) {
+  if ('embed' in document.documentElement.dataset) applyEmbedMode(article)
+  hydrateFigures(article, JSON.parse(figureJson) as FigureData, {
+    labUrl: getFigureLabUrl(urlsFromBook, Number(article.dataset['chapter'])),
+    loadProtocol: ({ protocol }) => loadProtocol(protocol),
   })
-  offerEmbedding()
+  initEmbedCode()
 }
-takeChapters(fromBook.lab)
+acceptChapterFiles(urlsFromBook.lab)

@@ -3,52 +3,49 @@ import { chapters, type Chapter } from '../../../view-model/essay/chapters.ts'
 import { extractCover } from '../../../view-model/essay/cover.ts'
 import { EssayError } from '../../../view-model/essay/essay-error.ts'
 import { openEssay } from '../../../view-model/essay/open-essay.ts'
-import { fromBook } from '../addresses.ts'
-import { castOf } from '../figure-data.ts'
-import { originOf, type FigureData, type ReadChapter } from '../chapter.ts'
-import type { Around } from '../components/around.ts'
-import { Article } from '../components/Article.tsx'
-import { Book, Contents, OtherChapters } from '../components/Book.tsx'
+import { urlsFromBook } from '../urls.ts'
+import { loadFigureData } from '../figure-data.ts'
+import { getFigureScenario, type FigureData, type ParsedChapter } from '../chapter.ts'
+import type { BookContextValue } from '../components/book-context.ts'
+import { EssayArticle } from '../components/EssayArticle.tsx'
+import { BookLayout, TableOfContents, ChapterNav } from '../components/BookLayout.tsx'
 import type { KeyMoment } from '../components/FigureBox.tsx'
-import { ForTeachers } from '../components/ForTeachers.tsx'
+import { ChapterEmbedSection } from '../components/ChapterEmbedSection.tsx'
 import { strings } from '../strings.ts'
-import { tellingOf } from './render-key-moment.ts'
+import { renderKeyMoment } from './render-key-moment.ts'
 
-/** The pages of the book, for `scripts/build-book.mjs` and `npm run dev`. */
+/** Renders the book's static pages, for the build and for `npm run dev`. */
 
-/** What `scripts/config/book.js` makes a document of. */
-export interface Page {
+/** A rendered page, which `scripts/config/book.js` wraps in an HTML document. */
+export interface BookPage {
   readonly title: string
   readonly description: string
   /** HTML. */
   readonly body: string
-  readonly cast?: FigureData
-  readonly chapter?: ReadChapter
+  readonly figureData?: FigureData
+  readonly chapter?: ParsedChapter
 }
 
-export const names: readonly string[] = ['index', ...chapters.map(({ name }) => name)]
+export const bookPageNames: readonly string[] = ['index', ...chapters.map(({ name }) => name)]
 
-/**
- * Undefined for a name that no page has. `hasStills`: there is a document to draw them in. Throws an error that names the file and its
- * line.
- */
-export async function pageOf(name: string, hasStills: boolean): Promise<Page | undefined> {
+/** Renders a page of the book, or returns `undefined` for an unknown name. `withStills` requires a DOM. */
+export async function renderBookPage(name: string, withStills: boolean): Promise<BookPage | undefined> {
   const covers = await Promise.all(
-    chapters.map(async ({ markdown, ...place }) => Object.assign(place, extractCover(await markdown()))),
+    chapters.map(async ({ markdown, ...id }) => Object.assign(id, extractCover(await markdown()))),
   )
-  const around: Around = { addresses: fromBook, covers, figures: [] }
-  const chapter = chapters.find((each) => each.name === name)
-  if (chapter) return chapterPage(await read(chapter), around, hasStills)
+  const context: BookContextValue = { urls: urlsFromBook, covers, figures: [] }
+  const chapter = chapters.find((candidate) => candidate.name === name)
+  if (chapter) return renderChapterPage(await parseChapter(chapter), context, withStills)
   if (name !== 'index') return undefined
   const body = renderToStaticMarkup(
-    <Book around={around}>
-      <Contents />
-    </Book>,
+    <BookLayout context={context}>
+      <TableOfContents />
+    </BookLayout>,
   )
   return { title: strings.title({ title: strings.bookTitle() }), description: strings.bookQuestion(), body }
 }
 
-async function read({ markdown, name, number }: Chapter): Promise<ReadChapter> {
+async function parseChapter({ markdown, name, number }: Chapter): Promise<ParsedChapter> {
   try {
     return { name, number, essay: await openEssay(await markdown()) }
   } catch (error) {
@@ -56,23 +53,27 @@ async function read({ markdown, name, number }: Chapter): Promise<ReadChapter> {
   }
 }
 
-async function chapterPage(chapter: ReadChapter, around: Around, hasStills: boolean): Promise<Page> {
+async function renderChapterPage(
+  chapter: ParsedChapter,
+  context: BookContextValue,
+  withStills: boolean,
+): Promise<BookPage> {
   const { essay, number } = chapter
   const { figures, title, question } = essay
-  const cast = await castOf(essay)
-  const tellings: Record<string, KeyMoment> = {}
-  for (const figure of hasStills ? figures : [])
-    tellings[figure.name] = await tellingOf(figure, originOf(cast, figure), essay)
-  const foot = (
+  const data = await loadFigureData(essay)
+  const keyMoments: Record<string, KeyMoment> = {}
+  for (const figure of withStills ? figures : [])
+    keyMoments[figure.name] = await renderKeyMoment(figure, getFigureScenario(data, figure), essay)
+  const footer = (
     <>
-      <OtherChapters current={number} />
-      <ForTeachers chapter={chapter} />
+      <ChapterNav current={number} />
+      <ChapterEmbedSection chapter={chapter} />
     </>
   )
   const body = renderToStaticMarkup(
-    <Book around={{ ...around, figures }} foot={foot}>
-      <Article essay={essay} number={number} tellings={tellings} />
-    </Book>,
+    <BookLayout context={{ ...context, figures }} footer={footer}>
+      <EssayArticle essay={essay} number={number} keyMoments={keyMoments} />
+    </BookLayout>,
   )
-  return { title: strings.title({ title }), description: question, body, cast, chapter }
+  return { title: strings.title({ title }), description: question, body, figureData: data, chapter }
 }

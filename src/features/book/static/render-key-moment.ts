@@ -10,18 +10,20 @@ import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
 import { renderStaticStrip } from '../../../ui/timeline/strip/render-static.ts'
-import { stillSizes, type KeyMoment } from '../components/FigureBox.tsx'
+import { stillImageSizes, type KeyMoment } from '../components/FigureBox.tsx'
 
-/** A whole figure as it stands at first; a live one with what has come of the first thing that the prose does to it. Needs a document. */
-export async function tellingOf(figure: Figure, origin: Scenario, { sections }: Essay): Promise<KeyMoment> {
+/** Renders a figure's still images and caption. A live figure shows the result of its first action. Needs a DOM. */
+export async function renderKeyMoment(figure: Figure, origin: Scenario, { sections }: Essay): Promise<KeyMoment> {
   const scenario = buildFigureScenario(figure, origin)
   const player = createPlayer({
     run: Run.create(scenario, await loadProtocolFor(scenario)),
     at: getFigureStartTime(figure, scenario),
   })
   if (figure.runs === 'live') {
-    const marks = sections.flatMap(getSectionTexts).flatMap(getInlineElements)
-    const [first] = marks.flatMap((mark) => (mark.is === 'act' && mark.figure === figure.name ? [mark.act] : []))
+    const elements = sections.flatMap(getSectionTexts).flatMap(getInlineElements)
+    const [first] = elements.flatMap((element) =>
+      element.is === 'act' && element.figure === figure.name ? [element.act] : [],
+    )
     skipWarmUp(player)
     if (first !== undefined) player.intervene(...(figure.acts[first] ?? []))
     seekToKeyMoment(figure, {}, player)
@@ -32,8 +34,8 @@ export async function tellingOf(figure: Figure, origin: Scenario, { sections }: 
   const still = async (size: Pick<StageBox, 'width' | 'height'>) =>
     strip ? renderStaticStrip(run, strip, { ...size, scale: 1 }) : renderStaticStage(run, at, { ...size, scale: 1 })
   return {
-    sentence: getFigureCaption(figure, {}, run, moment),
-    narrow: await still(stillSizes.narrow),
-    wide: await still(stillSizes.wide),
+    caption: getFigureCaption(figure, {}, run, moment),
+    narrow: await still(stillImageSizes.narrow),
+    wide: await still(stillImageSizes.wide),
   }
 }

@@ -1,16 +1,16 @@
-import type { ReadChapter } from '../chapter.ts'
+import type { ParsedChapter } from '../chapter.ts'
 import { strings } from '../strings.ts'
-import { ChooseChapter } from './Book.tsx'
-import { scenesOf } from './scenes.ts'
+import { ChapterFileInput } from './BookLayout.tsx'
+import { splitIntoSegments } from './segments.ts'
 
-/** Folded away below a chapter. `features/book/static/embedding.ts` writes the code. */
-export function ForTeachers({ chapter: { name, essay } }: { chapter: ReadChapter }) {
-  const figures = scenesOf(essay).scenes.filter(({ figure }) => figure !== undefined)
+/** Collapsible section with a chapter's source and its embed code, which `initEmbedCode` fills in. */
+export function ChapterEmbedSection({ chapter: { name, essay } }: { chapter: ParsedChapter }) {
+  const figures = splitIntoSegments(essay).segments.filter(({ figure }) => figure !== undefined)
   return (
     <details className="book-teachers">
       <summary>{strings.forTeachers()}</summary>
       <p>
-        <select aria-label={strings.embedWhat()}>
+        <select aria-label={strings.embedScope()}>
           <option value="">{strings.wholeChapter()}</option>
           {figures.map(({ figure, heading = essay.title }, i) => (
             <option key={figure} value={figure}>
@@ -22,18 +22,18 @@ export function ForTeachers({ chapter: { name, essay } }: { chapter: ReadChapter
       <p>
         <textarea aria-label={strings.embedCode()} readOnly rows={4} />
         <span data-reach="" hidden>
-          {strings.asFarAsHere()}
+          {strings.localUrlWarning()}
         </span>
       </p>
       <p>
-        {strings.writeOwn()}{' '}
+        {strings.customChapterHint()}{' '}
         <a href={`./${name}.md`} download>
-          {strings.itsFile()}
+          {strings.chapterSource()}
         </a>
         {' · '}
-        <a href="./format.md">{strings.itsFormat()}</a>
+        <a href="./format.md">{strings.formatReference()}</a>
       </p>
-      <ChooseChapter />
+      <ChapterFileInput />
     </details>
   )
 }

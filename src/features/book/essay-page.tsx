@@ -1,0 +1,85 @@
+import { useEffect, useRef, type ReactNode } from 'react'
+import { chapterCovers } from '../../view-model/essay/chapter-covers.ts'
+import { EssayError } from '../../view-model/essay/essay-error.ts'
+import type { Essay } from '../../view-model/essay/essay.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { yieldToBrowser } from '../../ui/state/time-slicing.ts'
+import { readInlinedAsset } from '../../ui/browser/inlined-asset.ts'
+import { markPagePartLoading } from '../../ui/browser/prerender-handoff.ts'
+import { useTheme } from '../../ui/state/theme.ts'
+import { getUrlsFromLab, getFigureLabUrl } from './urls.ts'
+import { hydrateFigures } from './interactive/hydrate.ts'
+import { loadFigureData } from './figure-data.ts'
+import type { FigureData, ParsedChapter } from './chapter.ts'
+import { EssayArticle, EssayHeader } from './components/EssayArticle.tsx'
+import { BookLayout, ChapterFileInput, TableOfContents, ChapterNav } from './components/BookLayout.tsx'
+import { acceptChapterFiles } from './custom/file-drop.ts'
+import { CUSTOM_ESSAY_ID, loadCustomChapter } from './custom/storage.ts'
+import { strings } from './strings.ts'
+import { runLongTask, isAbortError } from '../../ui/state/long-task.ts'
+
+/** Renders an essay that has no static page: a custom chapter, or any part of the book in the single-file build. */
+export async function loadEssayPage(id: string): Promise<ReactNode> {
+  acceptChapterFiles(getUrlsFromLab().lab)
+  // The app's loading screen buffers key presses until the page is marked as ready.
+  markPagePartLoading()()
+  if (id === CUSTOM_ESSAY_ID) return loadCustomPage()
+  const chapter = (await readInlinedAsset<readonly ParsedChapter[]>('book'))?.find(
+    ({ number }) => String(number) === id,
+  )
+  if (chapter) return renderEssay(chapter.essay, chapter.number)
+  return renderPage(
+    strings.bookTitle(),
+    <TableOfContents lead={id === '' ? undefined : strings.unknownChapter({ asked: id })} />,
+  )
+}
+
+async function loadCustomPage(): Promise<ReactNode> {
+  const custom = loadCustomChapter()
+  if (!custom) return renderPrompt(strings.book(), strings.dropTitle(), strings.dropHint())
+  const errorPage = (reason: string) => renderPrompt(custom.file, strings.openFailed(), reason)
+  if (custom.markdown === null) return errorPage(strings.tooLarge())
+  const { openEssay } = await import('../../view-model/essay/open-essay.ts')
+  const { markdown } = custom
+  try {
+    const essay = await runLongTask(strings.checkingFigures(), (signal) =>
+      openEssay(markdown, () => yieldToBrowser().then(() => signal.throwIfAborted())),
+    )
+    return await renderEssay(essay, undefined)
+  } catch (error) {
+    if (isAbortError(error)) return errorPage(strings.cancelled())
+    if (error instanceof EssayError) return errorPage(error.message)
+    throw error
+  }
+}
+
+const renderPrompt = (kicker: string, title: string, question: string): ReactNode =>
+  renderPage(title, <EssayHeader kicker={kicker} title={title} question={question} />, <ChapterFileInput />)
+
+async function renderEssay(essay: Essay, number: number | undefined): Promise<ReactNode> {
+  const content = (
+    <HydratedFigures data={await loadFigureData(essay)} labUrl={getFigureLabUrl(getUrlsFromLab(), number)}>
+      <EssayArticle essay={essay} number={number} />
+    </HydratedFigures>
+  )
+  const footer = number === undefined ? <ChapterFileInput /> : <ChapterNav current={number} />
+  return renderPage(essay.title, content, footer, essay.figures)
+}
+
+function renderPage(title: string, main: ReactNode, footer?: ReactNode, figures: Essay['figures'] = []): ReactNode {
+  document.title = strings.title({ title })
+  return (
+    <BookLayout context={{ urls: getUrlsFromLab(), covers: chapterCovers, figures }} footer={footer}>
+      {main}
+    </BookLayout>
+  )
+}
+
+function HydratedFigures({ data, labUrl, children }: { data: FigureData; labUrl: string; children: ReactNode }) {
+  const box = useRef<HTMLDivElement>(null)
+  useTheme()
+  useEffect(() => {
+    if (box.current) return hydrateFigures(box.current, data, { labUrl, loadProtocol: loadProtocolFor })
+  }, [data, labUrl])
+  return <div ref={box}>{children}</div>
+}
