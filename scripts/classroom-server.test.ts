@@ -8,9 +8,9 @@ import type { AddressInfo } from 'node:net'
 import { connectAsync, type IClientOptions, type MqttClient } from 'mqtt'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import { WebSocket } from 'ws'
-import { newSecret } from '../src/features/classroom/connection.ts'
-import { host, type Broker, type Trouble } from '../src/features/classroom/lecturer/host.ts'
-import { attend } from '../src/features/classroom/student/client.ts'
+import { generateSecret } from '../src/features/classroom/broker-connection.ts'
+import { hostRoom, type BrokerOptions, type RoomHostError } from '../src/features/classroom/lecturer/room-host.ts'
+import { createRoomClient } from '../src/features/classroom/student/room-client.ts'
 import { brokerAt } from '../src/features/share/reachability.ts'
 import { countVotesByOption } from '../src/runtime/classroom/inbox.ts'
 import { deriveMqttClientId, broadcastTopic, voteTopic } from '../src/runtime/classroom/room-code.ts'
@@ -26,7 +26,7 @@ const isMosquitto = process.env['BROKER'] === 'mosquitto'
 const PHONES = Number(process.env['PHONES'] ?? 12)
 const PATIENCE_MS = PHONES > 100 ? 240_000 : 40_000
 
-let broker: Broker = isMosquitto ? mosquitto : { url: 'ws://127.0.0.1:0/room', login: 'key' }
+let broker: BrokerOptions = isMosquitto ? mosquitto : { url: 'ws://127.0.0.1:0/room', login: 'key' }
 let kill: () => Promise<void>
 /** Whether the next connection seems to come from another machine. */
 let isFromAfar = false
@@ -59,9 +59,9 @@ const until = (check: () => void) => vi.waitFor(check, { timeout: PATIENCE_MS, i
 const question = { id: 7, link: '#Cabcdefgh', options: 4 }
 const exercise = { id: 8, link: '#Cabcdefgh' }
 
-function lecture(secret = newSecret(), at = broker) {
-  const room = { now: createLecturerState(secret), trouble: undefined as Trouble | undefined }
-  const hosting = host(room.now, at, (now, trouble) => Object.assign(room, { now, trouble }))
+function lecture(secret = generateSecret(), at = broker) {
+  const room = { now: createLecturerState(secret), trouble: undefined as RoomHostError | undefined }
+  const hosting = hostRoom(room.now, at, (now, trouble) => Object.assign(room, { now, trouble }))
   hosting.show(() => ({ question, exercise }))
   leaving.push(() => hosting.close())
   return Object.assign(room, hosting, {
@@ -71,8 +71,8 @@ function lecture(secret = newSecret(), at = broker) {
 }
 
 function join(code: string) {
-  const phone = { now: createPhoneState(deriveMqttClientId(code, newSecret()), code) }
-  const attending = attend(phone.now, broker.url, (now) => (phone.now = now))
+  const phone = { now: createPhoneState(deriveMqttClientId(code, generateSecret()), code) }
+  const attending = createRoomClient(phone.now, broker.url, (now) => (phone.now = now))
   leaving.push(() => attending.leave())
   return Object.assign(phone, attending)
 }
@@ -90,7 +90,7 @@ async function voted() {
 async function stranger(options: IClientOptions = {}): Promise<MqttClient> {
   const client = await connectAsync(
     broker.url,
-    { clientId: deriveMqttClientId('EVIL', newSecret()), reconnectPeriod: 0, ...options },
+    { clientId: deriveMqttClientId('EVIL', generateSecret()), reconnectPeriod: 0, ...options },
     false,
   )
   leaving.push(() => client.end(true))
@@ -166,7 +166,7 @@ test.skipIf(isMosquitto)('a phone without a will is gone all the same', async ()
 })
 
 test('whoever has not the password is told so', async () => {
-  const room = lecture(newSecret(), { ...broker, login: { username: 'lecturer', password: 'guessed' } })
+  const room = lecture(generateSecret(), { ...broker, login: { username: 'lecturer', password: 'guessed' } })
   await until(() => expect(room.trouble).toBe('refused'))
 })
 
@@ -174,7 +174,11 @@ test.skipIf(isMosquitto)(
   'the embedded broker opens no room for another machine, and talks to no other site',
   async () => {
     isFromAfar = true
-    const refused = stranger({ clientId: 'A', username: 'lecturer', password: createConnectionProof(newSecret(), 'A') })
+    const refused = stranger({
+      clientId: 'A',
+      username: 'lecturer',
+      password: createConnectionProof(generateSecret(), 'A'),
+    })
     await expect(refused.finally(() => (isFromAfar = false))).rejects.toThrow('Not authorized')
     await expect(once(new WebSocket(broker.url, { origin: 'https://other.example' }), 'open')).rejects.toThrow(
       'hang up',

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState, useSyncExternalStore, type ReactNode } fr
 import { translate } from '../lib/i18n.ts'
 import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
 import { Header } from './header/Header.tsx'
-import { useRole } from '../features/classroom/state.ts'
+import { useClassroomRole } from '../features/classroom/room-config.ts'
 import { showLogs, useLogs } from '../features/log-view/show.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '../ui/components/error-boundary/ErrorBoundary.tsx'
@@ -47,7 +47,7 @@ const Workshop = lazyComponent<'Workshop', { put: (work: Workspace) => void }>(
   'Workshop',
 )
 const Lectern = lazyComponent(() => import('../features/classroom/lecturer/RoomOverlay.tsx'), 'RoomOverlay')
-const InRoom = lazyComponent(() => import('../features/classroom/student/InRoom.tsx'), 'InRoom')
+const InRoom = lazyComponent(() => import('../features/classroom/student/StudentClassroom.tsx'), 'StudentClassroom')
 const Drawers = lazyComponent(() => import('./drawers/Drawers.tsx'), 'Drawers')
 
 /** The whole page around one piece of work, which a link or the library may replace by another. */
@@ -57,7 +57,7 @@ export function App({ first }: { first: Workspace }) {
   const hasDetails = useUi((ui) => ui.isInspectorOpen)
   const hasPanel = useUi((ui) => ui.isInspectorOpen || ui.theme !== 'projector')
   const welcome = useUi((ui) => ui.onboardingStep)
-  const role = useRole((now) => now.role)
+  const role = useClassroomRole((now) => now.role)
   const isWelcoming = welcome !== null
   const hasTools = welcome === 'tools' || !isWelcoming
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)

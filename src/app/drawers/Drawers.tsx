@@ -2,7 +2,7 @@ import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { CloseContext } from '../../ui/components/error-boundary/ErrorBoundary.tsx'
 import { useUi, type DrawerId } from '../../ui/state/ui-store.ts'
 import { beginTalk } from '../../features/presentation/speaker/talk-timer.ts'
-import { useRole } from '../../features/classroom/state.ts'
+import { useClassroomRole } from '../../features/classroom/room-config.ts'
 import type { SubmitFormProps } from '../../features/lecture/exercise/SubmitForm.tsx'
 
 const Library = lazyComponent(() => import('./LibraryDrawer.tsx'), 'LibraryDrawer')
@@ -26,14 +26,14 @@ const SubmitToRoom = lazyComponent<'SubmitToRoom', { link: string }>(
   'SubmitToRoom',
 )
 const RoomPanel = lazyComponent(() => import('../../features/classroom/lecturer/RoomPanel.tsx'), 'RoomPanel')
-const Marks = lazyComponent(() => import('../../features/classroom/lecturer/Grades.tsx'), 'Grades')
+const Marks = lazyComponent(() => import('../../features/classroom/lecturer/GradesDialog.tsx'), 'GradesDialog')
 const SavedPanel = lazyComponent(() => import('../../features/saved-work/SavedPanel.tsx'), 'SavedPanel')
 const Builder = lazyComponent(() => import('../../features/scenario-editor/Builder.tsx'), 'Builder')
 const LiteraturePage = lazyComponent(() => import('../../features/validation/ValidationPage.tsx'), 'ValidationPage')
 const Help = lazyComponent(() => import('../../features/shortcuts/Help.tsx'), 'Help')
 
 function SubmitDrawer() {
-  const isInRoom = useRole(({ role }) => role === 'phone')
+  const isInRoom = useClassroomRole(({ role }) => role === 'phone')
   return <SubmitForm SubmitToRoom={isInRoom ? SubmitToRoom : undefined} />
 }
 

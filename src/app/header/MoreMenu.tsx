@@ -4,7 +4,7 @@ import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { useUi, type DrawerId } from '../../ui/state/ui-store.ts'
 import { useOpener, usePlayer } from '../../ui/state/usePlayer.ts'
-import { broker, useRole } from '../../features/classroom/state.ts'
+import { brokerConfig, useClassroomRole } from '../../features/classroom/room-config.ts'
 import { toggleLogs, useLogs } from '../../features/log-view/show.ts'
 import { enterWorkshop } from '../../features/workshop/enter.ts'
 import { strings } from '../../ui/header-strings.ts'
@@ -29,7 +29,7 @@ export function MoreMenu({ button, onClose }: MoreMenuProps) {
   const isWide = useMediaQuery('(min-width: 1000px)')
   const player = usePlayer()
   const opener = useOpener()
-  const role = useRole((now) => now.role)
+  const role = useClassroomRole((now) => now.role)
   const hasLogs = useLogs() !== null
   const { openDrawer, setTheme, theme } = useUi()
   return (
@@ -49,9 +49,9 @@ export function MoreMenu({ button, onClose }: MoreMenuProps) {
           ))}
         <Item title={strings.workshop()} onAction={() => enterWorkshop(opener)} />
         <Item title={hasLogs ? strings.stage() : strings.logs()} onAction={() => toggleLogs(player)} />
-        {broker && role !== 'phone' && <Item title={strings.liveVoting()} onAction={() => openDrawer('room')} />}
-        {broker && role === null && (
-          <Item title={strings.join()} onAction={() => useRole.setState({ role: 'phone' })} />
+        {brokerConfig && role !== 'phone' && <Item title={strings.liveVoting()} onAction={() => openDrawer('room')} />}
+        {brokerConfig && role === null && (
+          <Item title={strings.join()} onAction={() => useClassroomRole.setState({ role: 'phone' })} />
         )}
         {theme === 'projector' && <Item title={strings.stops()} onAction={() => openDrawer('stops')} />}
         {!isWide && <Item title={strings.details()} onAction={() => openInspector('evidence')} />}

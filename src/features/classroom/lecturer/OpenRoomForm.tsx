@@ -1,39 +1,41 @@
 import { useEffect, useState, type SyntheticEvent } from 'react'
 import { Button } from '../../../ui/components/Button.tsx'
 import { textFieldClass } from '../../../ui/components/TextArea.tsx'
-import { loadMqtt } from '../connection.ts'
-import { broker } from '../state.ts'
-import { keepLogin, loginAt } from './storage.ts'
-import { closeRoom, openRoom, useRoom } from './store.ts'
+import { loadMqtt } from '../broker-connection.ts'
+import { brokerConfig } from '../room-config.ts'
+import { saveBrokerLogin, loadBrokerLogin } from './room-storage.ts'
+import { closeRoom, openRoom, useRoom } from './room-store.ts'
 import { strings } from './strings.ts'
 
-/** Before a room is open: what it is, what the broker wants, and what one without rules cannot do. `onOpen`: once it is. */
+/** The form for opening a room, with a login for external brokers. Calls `onOpen` once the room is open. */
 export function OpenRoomForm({ onOpen }: { onOpen: () => void }) {
   const isOpening = useRoom(({ lecturer }) => lecturer !== null)
-  const hasVotes = useRoom(({ box: { votes } }) => votes.size > 0)
-  const [login, setLogin] = useState((broker && loginAt(broker.url)) ?? { username: '', password: '' })
+  const hasVotes = useRoom(({ inbox: { votes } }) => votes.size > 0)
+  const [login, setLogin] = useState(
+    (brokerConfig && loadBrokerLogin(brokerConfig.url)) ?? { username: '', password: '' },
+  )
   const [isRemembered, setRemembered] = useState(true)
   useEffect(() => {
-    if (broker) loadMqtt().catch(() => undefined)
+    if (brokerConfig) loadMqtt().catch(() => undefined)
     return useRoom.subscribe(({ lecturer }) => lecturer?.isOwn && onOpen())
   }, [onOpen])
-  if (!broker) return <p>{strings.noBroker()}</p>
-  const { url, isEmbedded } = broker
+  if (!brokerConfig) return <p>{strings.noBroker()}</p>
+  const { url, isEmbedded } = brokerConfig
   const open = (event: SyntheticEvent) => {
     event.preventDefault()
-    const given = login.username.trim() === '' ? undefined : { ...login, username: login.username.trim() }
-    if (!isEmbedded) keepLogin(url, given, isRemembered)
+    const credentials = login.username.trim() === '' ? undefined : { ...login, username: login.username.trim() }
+    if (!isEmbedded) saveBrokerLogin(url, credentials, isRemembered)
     closeRoom()
-    openRoom(given)
+    openRoom(credentials)
   }
   return (
     <form className="flex flex-col gap-3" onSubmit={open}>
       <p>{strings.about()}</p>
-      {hasVotes && <p className="text-14 font-semibold">{strings.anew()}</p>}
+      {hasVotes && <p className="text-14 font-semibold">{strings.newRoomWarning()}</p>}
       {!isEmbedded && (
         <>
           <p className="text-14 text-muted">
-            {strings.through({ host: new URL(url).host })} {strings.openBroker()}
+            {strings.brokerHost({ host: new URL(url).host })} {strings.openBrokerWarning()}
           </p>
           {(['username', 'password'] as const).map((field) => (
             <label key={field} className="text-14 font-semibold">

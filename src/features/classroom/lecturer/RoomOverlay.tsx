@@ -8,88 +8,101 @@ import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { CaptionBox } from '../../lesson/caption/CaptionBox.tsx'
 import { putInto, turn } from '../../lecture/playback/navigate.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { Bars, scoreText, sumOf } from '../Bars.tsx'
+import { VoteChart, formatVoteScore, sumVotes } from '../VoteChart.tsx'
 import { formatEpochDay } from '../../../ui/locale/calendar-day.ts'
-import { strings as room } from '../strings.ts'
-import { ManualCount } from './ManualCount.tsx'
-import { votesBefore } from './save.ts'
-import { partOf, questionOf, showToRoom } from './broadcast.ts'
-import { changeAsked, countsAt, useRoom } from './store.ts'
-import { useIsDeserted } from './errors.ts'
-import { Invitation } from './Invitation.tsx'
+import { strings as roomStrings } from '../strings.ts'
+import { HandCountInputs } from './HandCountInputs.tsx'
+import { getPreviousVotes } from './recorded-votes.ts'
+import { getCurrentPart, getCurrentQuestion, broadcastWorkspace } from './broadcast-workspace.ts'
+import { updateAskedQuestion, getVoteCounts, useRoom } from './room-store.ts'
+import { useHasNobodyJoined } from './room-errors.ts'
+import { RoomInvitation } from './RoomInvitation.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { strings } from './strings.ts'
 
-/** What a room adds to the lecturer's page: the code and the count beside the stage, and the bars once the vote is closed. */
+/** Shows the room code and turnout next to the stage, and the vote chart once voting has closed. */
 export function RoomOverlay() {
-  const work = useWorkspace()
+  const workspace = useWorkspace()
   const opener = useOpener()
   const { stop, at, status, beside } = usePlayerState()
-  const { lecturer, box, isCountingHands, isCodeUp } = useRoom()
-  const isHall = useUi(({ theme, tool }) => theme === 'projector' && tool === null)
-  const isDeserted = useIsDeserted()
+  const { lecturer, inbox, isCountingHands, isCodeVisible } = useRoom()
+  const isPresenting = useUi(({ theme, tool }) => theme === 'projector' && tool === null)
+  const hasNobodyJoined = useHasNobodyJoined()
   useLecturePosition()
-  useEffect(() => showToRoom(work), [work])
+  useEffect(() => broadcastWorkspace(workspace), [workspace])
 
-  const isOn = lecturer !== null || isCountingHands
-  const { asked, isOpen = false } = (isOn && status !== 'playing' && stop?.at === at && questionOf(work)) || {}
-  const goOn = () => (status === 'asking' ? void turn(work, putInto(work, opener), 1) : work.player.continueFromStop())
-  useEnter(asked && goOn)
-  // Whoever begins to play wants the whole stage.
+  const isVotingEnabled = lecturer !== null || isCountingHands
+  const { asked, isOpen = false } =
+    (isVotingEnabled && status !== 'playing' && stop?.at === at && getCurrentQuestion(workspace)) || {}
+  const advance = () =>
+    status === 'asking' ? void turn(workspace, putInto(workspace, opener), 1) : workspace.player.continueFromStop()
+  useEnterKey(asked && advance)
+  // Hide the room code on playback, to give the stage the full width.
   useEffect(() => {
-    if (status === 'playing') useRoom.setState({ isCodeUp: false })
+    if (status === 'playing') useRoom.setState({ isCodeVisible: false })
   }, [status])
 
   if (asked?.isClosed && status === 'asking') {
     return (
-      <aside aria-label={strings.wall()} className="wall">
+      <aside aria-label={strings.overlay()} className="wall">
         <p className="text-24 font-bold">{strings.wasClosed()}</p>
-        <Button variant="outline" className="text-14" onClick={() => changeAsked(asked.id, { isClosed: false })}>
-          {strings.openAgain()}
+        <Button
+          variant="outline"
+          className="text-14"
+          onClick={() => updateAskedQuestion(asked.id, { isClosed: false })}
+        >
+          {strings.reopenVote()}
         </Button>
       </aside>
     )
   }
-  const counts = asked ? countsAt(asked, box) : []
-  if (asked && !isOpen && sumOf(counts) > 0) {
+  const counts = asked ? getVoteCounts(asked, inbox) : []
+  if (asked && !isOpen && sumVotes(counts) > 0) {
     const { options = [] } = asked.stop
-    const before = votesBefore(asked)
+    const previous = getPreviousVotes(asked)
     return (
       <>
-        <aside aria-label={strings.wall()} className="wall">
-          <output className="wall-score">{scoreText(options, counts)}</output>
-          {before && (
+        <aside aria-label={strings.overlay()} className="wall">
+          <output className="wall-score">{formatVoteScore(options, counts)}</output>
+          {previous && (
             <p className="text-20 text-muted">
-              {strings.earlier({ day: formatEpochDay(before.day), score: scoreText(options, before.counts) })}
+              {strings.previousResult({
+                day: formatEpochDay(previous.day),
+                score: formatVoteScore(options, previous.counts),
+              })}
             </p>
           )}
         </aside>
-        <section aria-label={room.results()} className="hall-bars">
-          <Bars options={options} counts={counts} before={before} />
+        <section aria-label={roomStrings.results()} className="hall-bars">
+          <VoteChart options={options} counts={counts} previous={previous} />
         </section>
       </>
     )
   }
-  const open = isOpen ? asked : undefined
-  const goal = lecturer && !open ? partOf(work)?.goal : undefined
-  if (!open && !goal && !(lecturer && isCodeUp)) return null
-  // Until its run is played, the exercise is what the hall is to read.
-  const isTaskSaid = isHall && at === 0 && !stop && !beside
+  const openQuestion = isOpen ? asked : undefined
+  const goal = lecturer && !openQuestion ? getCurrentPart(workspace)?.goal : undefined
+  if (!openQuestion && !goal && !(lecturer && isCodeVisible)) return null
+  // Show the exercise's goal as the caption until playback starts.
+  const isGoalCaptioned = isPresenting && at === 0 && !stop && !beside
   return (
     <>
-      {goal && isTaskSaid && (
+      {goal && isGoalCaptioned && (
         <div className="hall-task contents">
           <CaptionBox tone="plain" over={strings.exercise()} text={translate(goal.say)} action={<BigPlayButton />} />
         </div>
       )}
-      <aside aria-label={strings.wall()} className="wall" data-voting={open && ''}>
-        {goal && !isTaskSaid && (
+      <aside aria-label={strings.overlay()} className="wall" data-voting={openQuestion && ''}>
+        {goal && !isGoalCaptioned && (
           <p className="line-clamp-3 shrink-0 text-18 leading-tight font-bold">{translate(goal.say)}</p>
         )}
-        {lecturer && <Invitation lecturer={lecturer} question={open?.id} isDeserted={isDeserted} />}
-        {open && isCountingHands && <ManualCount key={open.id} asked={open} onDone={goOn} />}
-        {open && (
-          <Button variant="outline" className="text-14" aria-keyshortcuts="Enter PageDown" onClick={goOn}>
+        {lecturer && (
+          <RoomInvitation lecturer={lecturer} questionId={openQuestion?.id} hasNobodyJoined={hasNobodyJoined} />
+        )}
+        {openQuestion && isCountingHands && (
+          <HandCountInputs key={openQuestion.id} asked={openQuestion} onDone={advance} />
+        )}
+        {openQuestion && (
+          <Button variant="outline" className="text-14" aria-keyshortcuts="Enter PageDown" onClick={advance}>
             {strings.closeVote()}
           </Button>
         )}
@@ -100,15 +113,14 @@ export function RoomOverlay() {
 
 const CONTROLS = 'button, a, input, select, textarea, summary, dialog, [role=button], [role=menu], [contenteditable]'
 
-/** Enter does that, unless something has the focus that has its own use for it. */
-function useEnter(go: (() => void) | undefined): void {
-  const find = useStableCallback(({ key, repeat }: KeyboardEvent, focused: Element) =>
-    key === 'Enter' && !repeat && !focused.closest(CONTROLS) ? go : undefined,
+function useEnterKey(onEnter: (() => void) | undefined): void {
+  const findHandler = useStableCallback(({ key, repeat }: KeyboardEvent, focused: Element) =>
+    key === 'Enter' && !repeat && !focused.closest(CONTROLS) ? onEnter : undefined,
   )
-  const isWanted = go !== undefined
-  // Whoever has opened the room by keys has left the focus on the menu, which Enter would open before the hall.
+  const isEnabled = onEnter !== undefined
+  // Opening the room by keyboard leaves the focus on the menu, which Enter would otherwise reopen.
   useEffect(() => {
-    if (isWanted) document.querySelector<HTMLElement>('.hall-menu :focus')?.blur()
-  }, [isWanted])
-  useEffect(() => listenForShortcuts(find), [find])
+    if (isEnabled) document.querySelector<HTMLElement>('.hall-menu :focus')?.blur()
+  }, [isEnabled])
+  useEffect(() => listenForShortcuts(findHandler), [findHandler])
 }

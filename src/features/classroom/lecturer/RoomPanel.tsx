@@ -7,27 +7,26 @@ import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { Bars, sumOf } from '../Bars.tsx'
-import { strings as room } from '../strings.ts'
+import { VoteChart, sumVotes } from '../VoteChart.tsx'
+import { strings as roomStrings } from '../strings.ts'
 import { OpenRoomForm } from './OpenRoomForm.tsx'
-import { isAskedIn, saveVotes, votesBefore } from './save.ts'
-import { questionOf } from './broadcast.ts'
-import { closeRoom, countsAt, forgetResults, useRoom } from './store.ts'
-import { troubleText } from './errors.ts'
+import { isAskedInLecture, saveVotes, getPreviousVotes } from './recorded-votes.ts'
+import { getCurrentQuestion } from './broadcast-workspace.ts'
+import { closeRoom, getVoteCounts, clearRoomResults, useRoom } from './room-store.ts'
+import { describeRoomProblem } from './room-errors.ts'
 import { strings } from './strings.ts'
 
 const closePanel = () => useUi.getState().openDrawer(null)
 
-/** Where a room is opened and closed, and what has come of it. */
 export function RoomPanel() {
   const { lecturer, isCountingHands, asked, exercises } = useRoom()
-  const trouble = useRoom(troubleText)
+  const problem = useRoom(describeRoomProblem)
   const hasResults = asked.length + exercises.length > 0
   return (
     <DrawerPanel title={strings.title()} onClose={closePanel}>
       <div className="mb-6 flex flex-col items-start gap-3">
-        {lecturer?.isOwn ? <Open lecturer={lecturer} /> : <OpenRoomForm onOpen={closePanel} />}
-        <output className="text-14 font-semibold empty:hidden">{trouble}</output>
+        {lecturer?.isOwn ? <OpenRoomStatus lecturer={lecturer} /> : <OpenRoomForm onOpen={closePanel} />}
+        <output className="text-14 font-semibold empty:hidden">{problem}</output>
       </div>
       <label className="flex min-h-11 items-center gap-3 font-semibold">
         <input
@@ -42,38 +41,38 @@ export function RoomPanel() {
       {exercises.length > 0 && (
         <Section title={strings.exercises()}>
           <Button variant="outline" onClick={() => useUi.getState().openDrawer('marks')}>
-            {strings.showMarks()}
+            {strings.showGrades()}
           </Button>
-          <p className="mt-2 text-14 text-muted">{strings.aboutMarks()}</p>
+          <p className="mt-2 text-14 text-muted">{strings.aboutGrades()}</p>
         </Section>
       )}
-      <Votes />
+      <VoteResults />
       {hasResults && !lecturer && (
-        <Button variant="link" className="text-14" onClick={forgetResults}>
-          {strings.forget()}
+        <Button variant="link" className="text-14" onClick={clearRoomResults}>
+          {strings.clearResults()}
         </Button>
       )}
     </DrawerPanel>
   )
 }
 
-function Open({ lecturer: { code, inbox: box, dropped } }: { lecturer: LecturerState }) {
-  const isCodeUp = useRoom((now) => now.isCodeUp)
+function OpenRoomStatus({ lecturer: { code, inbox, dropped } }: { lecturer: LecturerState }) {
+  const isCodeVisible = useRoom((state) => state.isCodeVisible)
   const toggleCode = () => {
-    useRoom.setState({ isCodeUp: !isCodeUp })
+    useRoom.setState({ isCodeVisible: !isCodeVisible })
     closePanel()
   }
   return (
     <>
       <p>
         <span className="me-3 font-mono text-28 font-bold">{shortRoomCode(code)}</span>
-        {strings.phones({ count: box.connected.size })}
+        {strings.phones({ count: inbox.connected.size })}
       </p>
-      {box.connected.size === 0 && <p className="text-14 text-muted">{strings.waysOut()}</p>}
-      {dropped > 0 && <p className="text-14">{room.dropped({ count: dropped })}</p>}
+      {inbox.connected.size === 0 && <p className="text-14 text-muted">{strings.networkTips()}</p>}
+      {dropped > 0 && <p className="text-14">{roomStrings.dropped({ count: dropped })}</p>}
       <div className="flex flex-wrap gap-2">
         <Button variant="outline" onClick={toggleCode}>
-          {isCodeUp ? strings.hideCode() : strings.showCode()}
+          {isCodeVisible ? strings.hideCode() : strings.showCode()}
         </Button>
         <Button variant="outline" onClick={closeRoom}>
           {strings.close()}
@@ -83,27 +82,31 @@ function Open({ lecturer: { code, inbox: box, dropped } }: { lecturer: LecturerS
   )
 }
 
-/** Of an open vote nothing is shown here either: the hall sees this panel, too. */
-function Votes() {
-  const { asked, box } = useRoom()
-  const lecture = useLecturePosition((going) => going.lecture)
+/** Lists the results of past votes. An open vote is hidden, because the audience can see this panel. */
+function VoteResults() {
+  const { asked, inbox } = useRoom()
+  const lecture = useLecturePosition((position) => position.lecture)
   usePlayerState()
-  const present = questionOf(useWorkspace())
-  const answered = asked.filter((each) => sumOf(countsAt(each, box)) > 0)
+  const current = getCurrentQuestion(useWorkspace())
+  const answered = asked.filter((question) => sumVotes(getVoteCounts(question, inbox)) > 0)
   if (answered.length === 0) return null
   return (
     <Section title={strings.questions()}>
-      {answered.map((each) => (
-        <div key={each.id} className="mb-4 text-14">
-          <p className="mb-1 font-bold">{translate(each.stop.ask ?? '')}</p>
-          {present?.isOpen && present.asked.id === each.id ? (
+      {answered.map((question) => (
+        <div key={question.id} className="mb-4 text-14">
+          <p className="mb-1 font-bold">{translate(question.stop.ask ?? '')}</p>
+          {current?.isOpen && current.asked.id === question.id ? (
             <p className="text-muted">{strings.isOpen()}</p>
           ) : (
-            <Bars options={each.stop.options ?? []} counts={countsAt(each, box)} before={votesBefore(each)} />
+            <VoteChart
+              options={question.stop.options ?? []}
+              counts={getVoteCounts(question, inbox)}
+              previous={getPreviousVotes(question)}
+            />
           )}
         </div>
       ))}
-      {lecture && answered.some((each) => isAskedIn(lecture, each)) ? (
+      {lecture && answered.some((question) => isAskedInLecture(lecture, question)) ? (
         <>
           <Button variant="outline" onClick={() => void saveVotes(lecture)}>
             {strings.save()}

@@ -3,30 +3,30 @@ import { parseRoomCode, shortRoomCode } from '../../../runtime/classroom/room-co
 import type { PhoneState } from '../../../runtime/classroom/student.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { textFieldClass } from '../../../ui/components/TextArea.tsx'
-import { loadMqtt } from '../connection.ts'
-import { broker, roomInAddress } from '../state.ts'
-import { joinRoom } from './store.ts'
+import { loadMqtt } from '../broker-connection.ts'
+import { brokerConfig, roomParam } from '../room-config.ts'
+import { joinRoom } from './phone-store.ts'
 import { strings } from './strings.ts'
 
-/** Until a lecturer is heard: the code, and why there is none. */
+/** The room code form and connection status, shown until the lecturer's first broadcast arrives. */
 export function JoinForm({ phone }: { phone: PhoneState | null }) {
-  const [given] = useState(() => roomInAddress.read() ?? '')
-  const [text, setText] = useState(shortRoomCode(given))
-  const [isNoCode, setNoCode] = useState(given !== '' && parseRoomCode(given) === undefined)
+  const [urlCode] = useState(() => roomParam.read() ?? '')
+  const [text, setText] = useState(shortRoomCode(urlCode))
+  const [isInvalid, setInvalid] = useState(urlCode !== '' && parseRoomCode(urlCode) === undefined)
   useEffect(() => {
-    if (broker) loadMqtt().catch(() => undefined)
+    if (brokerConfig) loadMqtt().catch(() => undefined)
   }, [])
-  const isScanned = text !== given && text === shortRoomCode(given) && parseRoomCode(given) !== undefined
+  const isScanned = text !== urlCode && text === shortRoomCode(urlCode) && parseRoomCode(urlCode) !== undefined
   const join = (event: SyntheticEvent) => {
     event.preventDefault()
-    const code = parseRoomCode(isScanned ? given : text)
-    setNoCode(code === undefined)
+    const code = parseRoomCode(isScanned ? urlCode : text)
+    setInvalid(code === undefined)
     if (code !== undefined) joinRoom(code)
   }
   return (
     <form className="flex flex-col gap-4" onSubmit={join}>
       <h1 className="text-24 font-bold">{strings.join()}</h1>
-      {broker ? (
+      {brokerConfig ? (
         <>
           <label className="font-semibold">
             {strings.code()}
@@ -38,7 +38,7 @@ export function JoinForm({ phone }: { phone: PhoneState | null }) {
               spellCheck={false}
               enterKeyHint="go"
               maxLength={24}
-              aria-invalid={isNoCode}
+              aria-invalid={isInvalid}
               className={`${textFieldClass} mt-1 h-18 text-center font-mono text-[2.5rem]! font-bold tracking-widest uppercase`}
               value={text}
               onChange={({ target }) => setText(target.value)}
@@ -47,9 +47,11 @@ export function JoinForm({ phone }: { phone: PhoneState | null }) {
           <Button type="submit" variant="filled" className="min-h-12">
             {strings.enter()}
           </Button>
-          <output className="font-semibold">{isNoCode ? strings.noCode() : phone && statusText(phone)}</output>
-          <p className="text-14 text-muted">{strings.private()}</p>
-          {!isScanned && !broker.isEmbedded && <p className="text-14 text-muted">{strings.typed()}</p>}
+          <output className="font-semibold">
+            {isInvalid ? strings.invalidCode() : phone && describeStatus(phone)}
+          </output>
+          <p className="text-14 text-muted">{strings.privacyNote()}</p>
+          {!isScanned && !brokerConfig.isEmbedded && <p className="text-14 text-muted">{strings.typedCodeWarning()}</p>}
         </>
       ) : (
         <p>{strings.noBroker()}</p>
@@ -58,9 +60,9 @@ export function JoinForm({ phone }: { phone: PhoneState | null }) {
   )
 }
 
-function statusText({ status, session: seat }: PhoneState): string {
+function describeStatus({ status, session }: PhoneState): string {
   if (status === 'unreachable') return strings.unreachable()
   return status === 'nobody' || status === 'away'
-    ? strings.nobody({ code: shortRoomCode(seat.code) })
+    ? strings.roomNotFound({ code: shortRoomCode(session.code) })
     : strings.looking()
 }

@@ -7,23 +7,22 @@ import { Logo } from '../../../ui/components/Icon.tsx'
 import { Modal } from '../../../ui/components/FullPageDialog.tsx'
 import { useOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { broker, roomInAddress } from '../state.ts'
-import { strings as room } from '../strings.ts'
-import { Ballot, Outcome } from './Ballot.tsx'
+import { brokerConfig, roomParam } from '../room-config.ts'
+import { strings as roomStrings } from '../strings.ts'
+import { Ballot, VoteOutcome } from './Ballot.tsx'
 import { JoinForm } from './JoinForm.tsx'
-import { doExercise, isExercise } from './lab.ts'
-import { joinRoom, leaveRoom, usePhone, useView } from './store.ts'
+import { openRoomExercise, isExerciseWorkspace } from './follow-lecturer.ts'
+import { joinRoom, leaveRoom, usePhone, useStudentView } from './phone-store.ts'
 import { strings } from './strings.ts'
 
-/** The room, over the whole page. */
 export function RoomPage() {
-  const { phone, isElsewhere } = usePhone()
-  const isIn = phone?.broadcast && phone.status !== 'over' && !isElsewhere
+  const { phone, isInOtherTab } = usePhone()
+  const isJoined = phone?.broadcast && phone.status !== 'over' && !isInOtherTab
   return (
     <Modal
       aria-label={strings.page()}
       className="flex-col overflow-y-auto bg-bg text-ink open:flex"
-      onClose={() => (isIn ? useView.setState({ isInFront: false }) : leaveRoom())}
+      onClose={() => (isJoined ? useStudentView.setState({ isInFront: false }) : leaveRoom())}
     >
       <header className="flex min-h-13 shrink-0 items-center gap-3 border-b border-line pe-2 ps-4">
         <Logo />
@@ -33,20 +32,20 @@ export function RoomPage() {
         </Button>
       </header>
       <div className="mx-auto flex w-full max-w-160 flex-1 flex-col gap-4 p-4">
-        {phone && isElsewhere ? (
-          <Told text={strings.elsewhere()}>
+        {phone && isInOtherTab ? (
+          <FocusedHeading text={strings.inOtherTab()}>
             <Button variant="filled" onClick={() => joinRoom(phone.session.code)}>
-              {strings.takePartHere()}
+              {strings.useThisTab()}
             </Button>
-          </Told>
+          </FocusedHeading>
         ) : phone?.status === 'over' ? (
-          <Told text={strings.over()}>
+          <FocusedHeading text={strings.roomClosed()}>
             <Button variant="filled" onClick={leaveRoom}>
-              {strings.toLab()}
+              {strings.openSimulator()}
             </Button>
-          </Told>
-        ) : isIn ? (
-          <Inside phone={phone} />
+          </FocusedHeading>
+        ) : isJoined ? (
+          <RoomContent phone={phone} />
         ) : (
           <JoinForm phone={phone} />
         )}
@@ -55,10 +54,10 @@ export function RoomPage() {
   )
 }
 
-/** Whatever is new is read out, from its heading on. */
-function Told({ text, children }: { text: string; children?: ReactNode }) {
+/** A heading that takes the focus whenever `text` changes, so that screen readers announce it. */
+function FocusedHeading({ text, children }: { text: string; children?: ReactNode }) {
   const heading = useRef<HTMLHeadingElement>(null)
-  // oxlint-disable-next-line react/exhaustive-effect-dependencies -- again for each new text
+  // oxlint-disable-next-line react/exhaustive-effect-dependencies -- refocus whenever the text changes
   useEffect(() => heading.current?.focus(), [text])
   return (
     <>
@@ -70,63 +69,68 @@ function Told({ text, children }: { text: string; children?: ReactNode }) {
   )
 }
 
-/** Only of the embedded broker does the page know that it has rules. */
-const isUnguarded = () => broker?.isEmbedded === false && roomInAddress.read()?.length === SHORT_CODE_LENGTH
+/** True if the room was joined by short code on an external broker, which may have no access rules. */
+const isSpoofable = () => brokerConfig?.isEmbedded === false && roomParam.read()?.length === SHORT_CODE_LENGTH
 
-function Inside({ phone }: { phone: PhoneState }) {
-  const { status, broadcast: said, dropped } = phone
-  const { link, votes } = said?.question ?? {}
+function RoomContent({ phone }: { phone: PhoneState }) {
+  const { status, broadcast, dropped } = phone
+  const { link, votes } = broadcast?.question ?? {}
   const stop = useMemo(() => (link === undefined ? undefined : decodeQuestionLink(link)), [link])
   const choice = getCurrentChoice(phone)
-  const isAsked = stop !== undefined && !votes
-  const trouble = status === 'in' ? undefined : status === 'away' ? strings.away() : strings.lost()
+  const isVoting = stop !== undefined && !votes
+  const problem = status === 'in' ? undefined : status === 'away' ? strings.lecturerAway() : strings.connectionLost()
   return (
-    <Told text={stop ? translate(stop.ask ?? '') : strings.waiting()}>
+    <FocusedHeading text={stop ? translate(stop.ask ?? '') : strings.waiting()}>
       {!stop && <p className="text-18 text-muted">{strings.aboutWaiting()}</p>}
-      {!stop && isUnguarded() && <p className="text-14 text-muted">{strings.typed()}</p>}
-      {isAsked && <p className="-mt-2 text-14 text-muted">{translate(stop.say)}</p>}
-      {isAsked && <Ballot stop={stop} choice={choice} />}
-      {stop && votes && <Outcome stop={stop} votes={votes} choice={choice} />}
+      {!stop && isSpoofable() && <p className="text-14 text-muted">{strings.typedCodeWarning()}</p>}
+      {isVoting && <p className="-mt-2 text-14 text-muted">{translate(stop.say)}</p>}
+      {isVoting && <Ballot stop={stop} choice={choice} />}
+      {stop && votes && <VoteOutcome stop={stop} votes={votes} choice={choice} />}
       {votes && choice !== undefined && !isVoteCounted(phone) && (
         <p className="text-14 font-semibold">{strings.notCounted()}</p>
       )}
-      <output className={`text-center text-14 font-semibold ${trouble ? '' : 'text-muted'}`}>
-        {trouble ?? (isAsked && (choice === undefined ? strings.choose() : strings.sent()))}
+      <output className={`text-center text-14 font-semibold ${problem ? '' : 'text-muted'}`}>
+        {problem ?? (isVoting && (choice === undefined ? strings.anonymousHint() : strings.sent()))}
       </output>
-      <Ways phone={phone} isAsked={isAsked} />
-      {dropped > 0 && <p className="text-13 text-muted">{room.dropped({ count: dropped })}</p>}
-    </Told>
+      <RoomActions phone={phone} isVoting={isVoting} />
+      {dropped > 0 && <p className="text-13 text-muted">{roomStrings.dropped({ count: dropped })}</p>}
+    </FocusedHeading>
   )
 }
 
-/** From the room into the lab. A run of one's own would give the answer away, so it is offered after a vote, and none during one. */
-function Ways({ phone, isAsked }: { phone: PhoneState; isAsked: boolean }) {
-  const work = useWorkspace()
+/** Buttons that open the simulator. During a vote they offer no new run, which would reveal the answer. */
+function RoomActions({ phone, isVoting }: { phone: PhoneState; isVoting: boolean }) {
+  const workspace = useWorkspace()
   const opener = useOpener()
-  const hasOwn = useView(({ lab }) => lab === 'own')
-  const last = useView((view) => view.exercise)
-  // It can be handed in for as long as the room is open.
-  const { part, exercise = last, question } = phone.broadcast ?? {}
-  const toLab = (name: string, lab: 'taking' | 'following') => ({
+  const hasOwnRun = useStudentView(({ lab }) => lab === 'own')
+  const lastExercise = useStudentView((view) => view.exercise)
+  // The last exercise can be submitted for as long as the room is open.
+  const { part, exercise = lastExercise, question } = phone.broadcast ?? {}
+  const simulatorAction = (name: string, lab: 'taking' | 'following') => ({
     name,
-    go: () => useView.setState({ isGivingWay: true, lab }),
+    onClick: () => useStudentView.setState({ isGivingWay: true, lab }),
   })
-  const [own, follow] = [toLab(strings.breakIt(), 'taking'), toLab(strings.follow(), 'following')]
-  const onward = [
-    ...(exercise ? [{ name: strings.exercise(), go: () => void doExercise(exercise, work, opener) }] : []),
-    ...(part === undefined ? [] : question ? [own, follow] : [follow]),
+  const [takeOver, follow] = [
+    simulatorAction(strings.tryYourself(), 'taking'),
+    simulatorAction(strings.follow(), 'following'),
   ]
-  const back = { name: strings.backToOwn(), go: () => useView.setState({ isInFront: false }) }
-  const isDoing = exercise !== null && isExercise(work, exercise.link)
-  const ways = [...(isAsked ? [] : onward), ...(hasOwn && (isAsked || !isDoing) ? [back] : [])]
+  const forward = [
+    ...(exercise
+      ? [{ name: strings.exercise(), onClick: () => void openRoomExercise(exercise, workspace, opener) }]
+      : []),
+    ...(part === undefined ? [] : question ? [takeOver, follow] : [follow]),
+  ]
+  const back = { name: strings.backToOwn(), onClick: () => useStudentView.setState({ isInFront: false }) }
+  const isInExercise = exercise !== null && isExerciseWorkspace(workspace, exercise.link)
+  const actions = [...(isVoting ? [] : forward), ...(hasOwnRun && (isVoting || !isInExercise) ? [back] : [])]
   return (
     <div className="mt-auto flex flex-col gap-2 empty:hidden">
-      {ways.map(({ name, go }, place) => (
+      {actions.map(({ name, onClick }, index) => (
         <Button
           key={name}
-          variant={place === 0 && !isAsked ? 'filled' : 'outline'}
+          variant={index === 0 && !isVoting ? 'filled' : 'outline'}
           className="min-h-12 rounded-card!"
-          onClick={go}
+          onClick={onClick}
         >
           {name}
         </Button>

@@ -1,0 +1,79 @@
+import { useMemo } from 'react'
+import { isResponseLimitReached, countParticipants } from '../../../runtime/classroom/inbox.ts'
+import { shortRoomCode } from '../../../runtime/classroom/room-code.ts'
+import type { LecturerState } from '../../../runtime/classroom/lecturer.ts'
+import { useUi } from '../../../ui/state/ui-store.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { codeOf, isForPhones } from '../../qr-code/code.ts'
+import { QrCode } from '../../qr-code/QrCode.tsx'
+import { hallAddress, site } from '../../share/site.ts'
+import { recountResponses, useRoom } from './room-store.ts'
+import { describeRoomProblem } from './room-errors.ts'
+import { strings } from './strings.ts'
+
+interface RoomInvitationProps {
+  readonly lecturer: LecturerState
+  readonly questionId: number | undefined
+  readonly hasNobodyJoined: boolean
+}
+
+/** The page that phones open. Prefers `hallAddress`, because a hosted copy does not use the local broker. */
+const pageUrl = hallAddress || site.address
+const joinUrl = hallAddress ? `${hallAddress}room` : `${pageUrl}?room`
+
+/** Shows the room's QR code and turnout. Hides the vote distribution, so that it cannot sway students. */
+export function RoomInvitation({ lecturer, questionId, hasNobodyJoined }: RoomInvitationProps) {
+  const { code, isOwn, content } = lecturer
+  const problem = useRoom(describeRoomProblem)
+  const modules = useMemo(() => codeOf(`${pageUrl}?room=${code}`), [code])
+  const shortCode = shortRoomCode(code)
+  const floodedId = [questionId, content.exercise?.id].find(
+    (id) => id !== undefined && isResponseLimitReached(lecturer.inbox, id),
+  )
+  const isTooLong = questionId !== undefined && content.moment === undefined && lecturer.status === 'open'
+  return (
+    <>
+      {isOwn && isForPhones && (
+        <>
+          {modules && <QrCode label={strings.scan()} modules={modules} />}
+          <p dir="ltr" className="wall-address">
+            {joinUrl.replace(/^https?:\/\//, '')}
+          </p>
+        </>
+      )}
+      {isOwn && (
+        <p dir="ltr" className="wall-code">
+          <span aria-hidden="true">{shortCode}</span>
+          <span className="sr-only">{strings.code({ letters: shortCode.split('').join(' ') })}</span>
+        </p>
+      )}
+      {isOwn && <p className="text-24 font-bold tabular-nums">{formatParticipation(lecturer, questionId)}</p>}
+      <output className="text-14 leading-tight">
+        {problem ??
+          (floodedId !== undefined
+            ? strings.isFull()
+            : isTooLong
+              ? strings.tooLong()
+              : hasNobodyJoined && strings.nobodyJoined())}
+      </output>
+      {floodedId !== undefined && (
+        <Button variant="link" className="text-14" onClick={() => recountResponses(floodedId)}>
+          {strings.recount()}
+        </Button>
+      )}
+      {problem === undefined && hasNobodyJoined && (
+        <Button variant="link" className="text-14" onClick={() => useUi.getState().openDrawer('room')}>
+          {strings.troubleshoot()}
+        </Button>
+      )}
+    </>
+  )
+}
+
+function formatParticipation({ inbox, content }: LecturerState, questionId: number | undefined): string {
+  if (questionId !== undefined) {
+    return strings.voted({ votes: inbox.votes.get(questionId)?.size ?? 0, count: countParticipants(inbox, questionId) })
+  }
+  const links = content.exercise && inbox.submissions.get(content.exercise.id)
+  return links?.size ? strings.submitted({ count: links.size }) : strings.phones({ count: inbox.connected.size })
+}

@@ -1,0 +1,148 @@
+import type { Inbox } from '../../../runtime/classroom/inbox.ts'
+import { hashToUint32 } from '../../../runtime/classroom/room-code.ts'
+import { classroomLimits, type BroadcastContent } from '../../../runtime/classroom/messages.ts'
+import { hashQuestion, createAudienceLink, createQuestionLink } from '../../../runtime/classroom/question.ts'
+import type { Lecture, LecturePart } from '../../../runtime/lecture/lecture.ts'
+import { withoutRecordedVotes } from '../../../runtime/lecture/votes.ts'
+import { LinkError } from '../../../runtime/share-link/error.ts'
+import { encodeLecture, toAudienceLecture } from '../../../runtime/share-link/lecture-link.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { getLecturePosition, useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { linkAtOnce } from '../../share/linkTo.ts'
+import { toLinkMoment } from '../../../ui/state/link-moment.ts'
+import { sumVotes } from '../VoteChart.tsx'
+import type { AskedQuestion } from './room-storage.ts'
+import { updateAskedQuestion, getVoteCounts, useRoom } from './room-store.ts'
+
+/** Broadcasts the lecturer's view to the room. Playback is controlled as usual, never by the room. */
+
+export const hashLecture = memoizeWeak((lecture: Lecture) =>
+  hashToUint32(JSON.stringify(withoutRecordedVotes(lecture))),
+)
+
+/** Returns the multiple-choice question at the current or most recent stop, if any. */
+export function getCurrentQuestion(
+  workspace: Workspace,
+): { readonly asked: AskedQuestion; readonly isOpen: boolean } | undefined {
+  const { stop, answer } = workspace.player.getState().stop ?? {}
+  if (stop?.ask === undefined || !stop.options?.length) return undefined
+  const { lecture: current, part = 0 } = getLecturePosition(workspace) ?? {}
+  const lecture = current ? hashLecture(current) : undefined
+  const id = hashToUint32(`${lecture} ${part} ${hashQuestion(stop)}`)
+  const { hands = [], isClosed = false } = useRoom.getState().asked.find((question) => question.id === id) ?? {}
+  return { asked: { id, lecture, part, stop, hands, isClosed }, isOpen: answer === undefined && !isClosed }
+}
+
+export function getCurrentPart(workspace: Workspace): LecturePart | undefined {
+  const { lecture, part = 0 } = getLecturePosition(workspace) ?? {}
+  return lecture?.parts[part]
+}
+
+/** Returns `undefined` if the link cannot be created or is too long for a message. */
+function tryCreateLink(createLink: () => string): string | undefined {
+  try {
+    const link = createLink()
+    return link.length <= classroomLimits.link ? link : undefined
+  } catch (error) {
+    if (error instanceof LinkError) return undefined
+    throw error
+  }
+}
+
+const toBroadcastExercise = memoizeWeak((part: LecturePart): BroadcastContent['exercise'] => {
+  const link =
+    part.goal && tryCreateLink(() => encodeLecture(toAudienceLecture({ lecture: 1, title: '', parts: [part] })))
+  return link === undefined ? undefined : { id: hashToUint32(link), link }
+})
+
+const partLinks = new WeakMap<Run, string | undefined>()
+
+async function cacheRunLink(workspace: Workspace): Promise<void> {
+  const run = workspace.player.run()
+  const link = await linkAtOnce(workspace).catch((error: unknown) => {
+    if (error instanceof LinkError) return ''
+    throw error
+  })
+  // Discard the link if the displayed run changed while it was being created.
+  if (run === workspace.player.run())
+    partLinks.set(
+      run,
+      tryCreateLink(() => createAudienceLink(link)),
+    )
+}
+
+function buildBroadcast(workspace: Workspace, inbox: Inbox): BroadcastContent {
+  const run = workspace.player.run()
+  const { moment, stop, status, speed } = workspace.player.getState()
+  const part = partLinks.get(run)
+  const currentPart = getCurrentPart(workspace)
+  const exercise = currentPart && toBroadcastExercise(currentPart)
+  if (part === undefined) return { exercise }
+  const { asked, isOpen = false } = getCurrentQuestion(workspace) ?? {}
+  const link = asked && tryCreateLink(() => createQuestionLink(part, asked.stop, !isOpen))
+  const counts = asked ? getVoteCounts(asked, inbox) : []
+  return {
+    part,
+    moment: {
+      ...toLinkMoment(run.timeline, moment),
+      stop: stop?.index,
+      isPlaying: status === 'playing',
+      speed,
+    },
+    question:
+      asked && link !== undefined
+        ? { id: asked.id, link, options: counts.length, votes: isOpen ? undefined : counts }
+        : undefined,
+    exercise,
+  }
+}
+
+/** Adds newly shown questions and exercises to the room's lists, and marks answered votes as closed. */
+function recordAsked(workspace: Workspace): void {
+  const { asked, exercises, lecturer, isCountingHands } = useRoom.getState()
+  const question = getCurrentQuestion(workspace)
+  const isNew = question?.isOpen && !asked.some(({ id }) => id === question.asked.id)
+  if (isNew && (lecturer || isCountingHands)) useRoom.setState({ asked: [...asked, question.asked] })
+  const isJustClosed = question && !question.isOpen && !question.asked.isClosed
+  if (isJustClosed && sumVotes(getVoteCounts(question.asked, useRoom.getState().inbox)) > 0)
+    updateAskedQuestion(question.asked.id, { isClosed: true })
+  const part = getCurrentPart(workspace)
+  const exercise = part && lecturer && toBroadcastExercise(part)
+  if (exercise && !exercises.some(({ id }) => id === exercise.id)) {
+    useRoom.setState({ exercises: [...exercises, { id: exercise.id, part }] })
+  }
+}
+
+/** Broadcast interval during playback, for phones that join late or fall behind. */
+const REBROADCAST_MS = 4000
+
+/** Broadcasts the workspace's state to the room. Returns a function that stops broadcasting. */
+export function broadcastWorkspace(workspace: Workspace): () => void {
+  const { player } = workspace
+  let isStopped = false
+  const broadcast = () => {
+    if (isStopped) return
+    recordAsked(workspace)
+    const { host } = useRoom.getState()
+    if (!host) return
+    if (partLinks.has(player.run())) host.show((inbox) => buildBroadcast(workspace, inbox))
+    else void cacheRunLink(workspace).then(broadcast)
+  }
+  broadcast()
+  const timer = setInterval(() => player.getState().status === 'playing' && broadcast(), REBROADCAST_MS)
+  const unsubscribers = [
+    player.subscribe(broadcast),
+    useLecturePosition.subscribe(broadcast),
+    useRoom.subscribe((now, before) => {
+      if (now.host !== before.host || now.asked !== before.asked || now.isCountingHands !== before.isCountingHands)
+        broadcast()
+    }),
+  ]
+  return () => {
+    isStopped = true
+    clearInterval(timer)
+    unsubscribers.forEach((unsubscribe) => unsubscribe())
+  }
+}

@@ -1,0 +1,32 @@
+import { useEffect, useState } from 'react'
+import { isForPhones } from '../../qr-code/code.ts'
+import { brokerConfig } from '../room-config.ts'
+import { useRoom, type RoomState } from './room-store.ts'
+import { strings } from './strings.ts'
+
+/** Returns why the room is not open or not usable. `undefined` if it works or there is no room. */
+export function describeRoomProblem({ lecturer, error }: RoomState): string | undefined {
+  if (error === 'moved') return strings.moved()
+  if (!lecturer) return undefined
+  if (error === 'refused') return brokerConfig?.isEmbedded ? strings.notThisMachine() : strings.loginRejected()
+  if (error === 'mute') return strings.broadcastsDropped()
+  if (error === 'unreachable') return lecturer.isOwn ? strings.connectionLost() : strings.unreachable()
+  if (!lecturer.isOwn) return strings.opening()
+  return isForPhones ? undefined : strings.notForPhones()
+}
+
+/** How long an empty room is normal: students need time to take out their phones. */
+const JOIN_WAIT_MS = 45_000
+
+/** Returns true if the room has stayed empty, which is the only sign of a network that blocks the phones. */
+export function useHasNobodyJoined(): boolean {
+  const isEmpty = useRoom(
+    ({ lecturer, inbox }) => lecturer?.status === 'open' && inbox.connected.size + inbox.votes.size === 0,
+  )
+  const [hasTimedOut, setTimedOut] = useState(false)
+  useEffect(() => {
+    const timer = setTimeout(() => setTimedOut(isEmpty), isEmpty ? JOIN_WAIT_MS : 0)
+    return () => clearTimeout(timer)
+  }, [isEmpty])
+  return isEmpty && hasTimedOut
+}

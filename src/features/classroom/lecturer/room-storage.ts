@@ -1,0 +1,75 @@
+import * as v from 'valibot'
+import { stopSchema } from '../../../core/engine/scenario.ts'
+import { countSchema, shortListSchema, numberSchema, type DeepReadonly } from '../../../core/engine/schema.ts'
+import type { LecturerState } from '../../../runtime/classroom/lecturer.ts'
+import { parseJsonMessage } from '../../../runtime/classroom/messages.ts'
+import { lecturePartSchema } from '../../../runtime/lecture/lecture.ts'
+import { inputLimits } from '../../../core/engine/input-limits.ts'
+import { webStorageItem } from '../../../ui/browser/web-storage.ts'
+import type { BrokerLogin } from '../broker-connection.ts'
+
+/** Room state stored across reloads of the lecturer's tab, because sleeping or absent phones do not resend. */
+
+const byPhoneSchema = <Value extends v.GenericSchema>(value: Value) =>
+  v.array(v.tuple([numberSchema, v.array(v.tuple([v.string(), value]))]))
+
+const storedSchema = v.strictObject({
+  isCountingHands: v.boolean(),
+  asked: v.array(
+    v.strictObject({
+      id: numberSchema,
+      /** The fingerprint of the lecture in which the question was asked. `part` is an index into that lecture. */
+      lecture: v.optional(numberSchema),
+      part: countSchema,
+      stop: stopSchema,
+      hands: shortListSchema(countSchema),
+      /** True once the answer has been revealed. Returning to the question does not reopen the vote. */
+      isClosed: v.boolean(),
+    }),
+  ),
+  exercises: v.array(v.strictObject({ id: numberSchema, part: lecturePartSchema })),
+  votes: byPhoneSchema(countSchema),
+  handIns: byPhoneSchema(v.strictObject({ link: v.string(), receipt: numberSchema })),
+  /** Absent if no room is open. */
+  room: v.optional(
+    v.strictObject({ secret: v.pipe(v.string(), v.regex(/^[\w-]{43}$/)), turn: numberSchema, isOwn: v.boolean() }),
+  ),
+})
+
+export type StoredRoom = DeepReadonly<v.InferOutput<typeof storedSchema>>
+export type AskedQuestion = StoredRoom['asked'][number]
+
+export const parseStoredRoom = (text: string | null): StoredRoom | undefined =>
+  parseJsonMessage(storedSchema, text ?? '', inputLimits.workFileBytes)
+
+export const toNestedEntries = <Value>(byId: ReadonlyMap<number, ReadonlyMap<string, Value>>) =>
+  [...byId].map(([id, phones]): [number, [string, Value][]] => [id, [...phones]])
+
+export const restoreInbox = ({ votes = [], handIns = [] }: Partial<StoredRoom>): LecturerState['inbox'] => ({
+  connected: new Set(),
+  votes: toNestedMaps(votes),
+  submissions: toNestedMaps(handIns),
+})
+
+const toNestedMaps = <Value>(byId: readonly (readonly [number, readonly (readonly [string, Value])[]])[]) =>
+  new Map(byId.map(([id, phones]) => [id, new Map(phones)]))
+
+const loginSchema = v.strictObject({ url: v.string(), username: v.string(), password: v.string() })
+const sessionLogin = webStorageItem('sessionStorage', 'faultline.broker')
+const localLogin = webStorageItem('localStorage', 'faultline.broker')
+
+/** Returns the stored login only if it is for `brokerUrl`: another deployment on this origin may differ. */
+export function loadBrokerLogin(brokerUrl: string): BrokerLogin | undefined {
+  const stored = parseJsonMessage(
+    loginSchema,
+    sessionLogin.read() ?? localLogin.read() ?? '',
+    inputLimits.paragraphChars,
+  )
+  return stored?.url === brokerUrl ? { username: stored.username, password: stored.password } : undefined
+}
+
+export function saveBrokerLogin(url: string, login: BrokerLogin | undefined, isPersistent: boolean): void {
+  const text = login && JSON.stringify({ url, ...login })
+  sessionLogin.write(text)
+  localLogin.write(isPersistent ? text : undefined)
+}

@@ -1,0 +1,29 @@
+import { create } from 'zustand'
+import { queryParam } from '../../ui/browser/query-param.ts'
+import { webStorageItem } from '../../ui/browser/web-storage.ts'
+import { readMetaTag } from '../../ui/browser/meta-tag.ts'
+
+/** The classroom state needed for the first paint. The rest is loaded only if there is a room. */
+
+const brokerMeta = readMetaTag('faultline-broker')
+
+/** The MQTT broker, or `null` if there is none (a static host). `isEmbedded`: it runs in this page's server. */
+export const brokerConfig =
+  brokerMeta === ''
+    ? null
+    : { url: new URL(brokerMeta, location.href).href.replace(/^http/, 'ws'), isEmbedded: brokerMeta.startsWith('/') }
+
+/** The `?room=K7QM` parameter. If its value is empty, the page asks for a room code. */
+export const roomParam = queryParam('room')
+
+/** The lecturer's room state, stored to survive a reload. */
+export const roomStorage = webStorageItem('sessionStorage', 'faultline.room')
+
+interface RoleState {
+  readonly role: 'lecturer' | 'phone' | null
+}
+
+export const useClassroomRole = create<RoleState>()(() => {
+  if (globalThis.location && roomParam.read() !== null) return { role: 'phone' }
+  return { role: roomStorage.read() === null ? null : 'lecturer' }
+})

@@ -1,0 +1,140 @@
+import { useEffect, useRef } from 'react'
+import type { Broadcast } from '../../../runtime/classroom/messages.ts'
+import { getCurrentChoice } from '../../../runtime/classroom/student.ts'
+import { encodeLecture } from '../../../runtime/share-link/lecture-link.ts'
+import { locateAllStops } from '../../../runtime/player/sync.ts'
+import { isMomentAfter } from '../../../runtime/player/stepping.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { setPlayhead, showStop, simulateToStep, type StopAnswer } from '../../../runtime/player/session.ts'
+import { getStopKey } from '../../../runtime/player/stops.ts'
+import { useOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { openSharedLink, type WorkspaceOpener, type Workspace } from '../../../ui/state/workspace.ts'
+import { leaveLecture, getLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { markKept } from '../../saved-work/unsaved.ts'
+import { complain } from '../../share/open.ts'
+import { openLinked } from '../../lecture/open-link.ts'
+import { usePhone, useStudentView } from './phone-store.ts'
+
+/** Controls the student's simulator, which replays the lecturer's run locally or shows the student's own. */
+
+/** The link of each player that still shows the lecturer's run unmodified. */
+const followedLinks = new WeakMap<Player, string>()
+
+/** Seeks to the lecturer's moment. `choice` is the student's answer. `isTakingOver` pauses and hides the stop. */
+function seekToLecturer(
+  { player }: Workspace,
+  { moment, question }: Broadcast,
+  choice: number | undefined,
+  isTakingOver: boolean,
+): void {
+  if (!moment) return
+  const run = player.run()
+  const target = simulateToStep(run.timeline, Math.min(moment.at, run.plan.endsAt), moment.steps)
+  const isPlaying = moment.isPlaying && !isTakingOver
+  const state = player.getState()
+  // Do not seek backwards during playback just because the message was delayed.
+  if (isPlaying && state.status === 'playing' && state.speed === moment.speed && state.at >= target.at) return
+  const stops = locateAllStops(run)
+  const shown = isTakingOver ? undefined : stops.find(({ index }) => index === moment.stop)
+  const isAsking = question !== undefined && !question.votes
+  // Mark stops as passed, so that playback pauses only at the next question.
+  const passed = stops.filter((located) =>
+    located === shown ? !isAsking : located.stop.ask === undefined || !isMomentAfter(located.moment, target),
+  )
+  const answers = new Map<string, StopAnswer>(
+    passed.map((located) => [getStopKey(located.stop), (located === shown ? choice : undefined) ?? 'skip']),
+  )
+  const session = { ...player.session(), stop: null, loop: null, answers, speed: moment.speed }
+  player.setSession(setPlayhead(shown ? showStop(session, shown) : session, target), isPlaying)
+}
+
+export function useFollowLecturer(): void {
+  const workspace = useWorkspace()
+  const opener = useOpener()
+  const { lab, isGivingWay } = useStudentView()
+  const part = usePhone(({ phone }) => phone?.broadcast?.part)
+  const positionKey = usePhone(({ phone }) =>
+    JSON.stringify([phone?.broadcast?.moment, phone?.broadcast?.question?.link]),
+  )
+  const isSyncing = lab === 'following' || lab === 'taking'
+
+  useEffect(() => {
+    if (!isSyncing || part === undefined || followedLinks.get(workspace.player) === part) return undefined
+    let isCancelled = false
+    const open = async () => {
+      const next = await openSharedLink(part)
+      if (isCancelled) return
+      followedLinks.set(next.player, part)
+      stashExercise(workspace)
+      leaveLecture(next)
+      await opener.workspace(() => Promise.resolve(next))
+    }
+    open().catch(complain)
+    return () => {
+      isCancelled = true
+    }
+  }, [isSyncing, part, workspace, opener])
+
+  useEffect(() => {
+    const { phone } = usePhone.getState()
+    if (!isSyncing || !phone?.broadcast || part === undefined || followedLinks.get(workspace.player) !== part) return
+    seekToLecturer(workspace, phone.broadcast, getCurrentChoice(phone), lab === 'taking')
+    if (lab === 'taking') useStudentView.setState({ lab: 'own' })
+    if (isGivingWay) useStudentView.setState({ isInFront: false, isGivingWay: false })
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- broadcasts that only change receipts must not seek
+  }, [isSyncing, isGivingWay, lab, part, positionKey, workspace])
+
+  useDetectTakeover(workspace)
+}
+
+function stopFollowing(): void {
+  if (useStudentView.getState().lab === 'following') useStudentView.setState({ lab: 'own' })
+}
+
+/** Stops following when the student edits the run or opens another one. */
+function useDetectTakeover({ player }: Workspace): void {
+  const previous = useRef(player)
+  useEffect(() => {
+    if (followedLinks.has(previous.current) && !followedLinks.has(player)) stopFollowing()
+    previous.current = player
+    const run = player.run()
+    return player.subscribe(() => {
+      if (player.run() !== run && followedLinks.delete(player)) stopFollowing()
+    })
+  }, [player])
+}
+
+/** The exercise in progress, retained while the student follows the lecturer. */
+let activeExercise: { readonly id: number; readonly workspace: Workspace } | undefined
+
+/** Retains an exercise in memory and marks it as saved, because an autosave would reopen it without its goal. */
+function stashExercise(workspace: Workspace): void {
+  const { exercise } = useStudentView.getState()
+  if (!exercise || !isExerciseWorkspace(workspace, exercise.link)) return
+  activeExercise = { id: exercise.id, workspace }
+  markKept(workspace)
+}
+
+export async function openRoomExercise(
+  exercise: NonNullable<Broadcast['exercise']>,
+  current: Workspace,
+  opener: WorkspaceOpener,
+) {
+  useStudentView.setState({ lab: 'own', exercise })
+  const open = async () => {
+    if (activeExercise?.id !== exercise.id)
+      activeExercise = { id: exercise.id, workspace: await openLinked(exercise.link) }
+    return activeExercise.workspace
+  }
+  const questionId = getQuestionId()
+  if (!isExerciseWorkspace(current, exercise.link)) await opener.workspace(open)
+  // Keep the room page open if a new question arrived while the exercise was loading.
+  if (getQuestionId() === questionId) useStudentView.setState({ isInFront: false })
+}
+
+const getQuestionId = () => usePhone.getState().phone?.broadcast?.question?.id
+
+export function isExerciseWorkspace(workspace: Workspace, link: string): boolean {
+  const lecture = getLecturePosition(workspace)?.lecture
+  return lecture ? encodeLecture(lecture) === link : false
+}

@@ -1,0 +1,60 @@
+import { broadcastTopic, voteTopic } from '../../../runtime/classroom/room-code.ts'
+import { reducePhone, type PhoneState, type PhoneEvent } from '../../../runtime/classroom/student.ts'
+import { connectToBroker } from '../broker-connection.ts'
+
+export interface RoomClient {
+  send(event: Extract<PhoneEvent, { type: 'choose' | 'handIn' }>): void
+  /** Forces a new connection. After the phone sleeps, the old one may look alive but be dead. */
+  reconnect(): void
+  leave(): void
+}
+
+/** How long to wait for the retained broadcast. It follows the SUBACK directly, and a late one is still handled. */
+const RETAINED_WAIT_MS = 700
+const KEEPALIVE_SECONDS = 30
+
+/** Runs the phone's state machine over MQTT until the student leaves or the room closes. */
+export function createRoomClient(
+  initialState: PhoneState,
+  url: string,
+  onChange: (phone: PhoneState) => void,
+): RoomClient {
+  const { id, session } = initialState
+  let phone = initialState
+  let waitTimer: ReturnType<typeof setTimeout> | undefined
+
+  function send(event: PhoneEvent): void {
+    const [next, messages] = reducePhone(phone, event)
+    for (const message of messages) connection.send(JSON.stringify(message))
+    if (next === phone) return
+    phone = next
+    if (phone.status === 'over') leave()
+    onChange(phone)
+  }
+  function leave(): void {
+    clearTimeout(waitTimer)
+    connection.send('')
+    connection.end()
+  }
+
+  const connection = connectToBroker(
+    {
+      url,
+      id,
+      topic: voteTopic(session.code, id),
+      isRetained: false,
+      topics: [broadcastTopic(session.code)],
+      keepaliveSeconds: KEEPALIVE_SECONDS,
+    },
+    {
+      onConnect: () => {
+        send({ type: 'up' })
+        clearTimeout(waitTimer)
+        waitTimer = setTimeout(() => send({ type: 'waited' }), RETAINED_WAIT_MS)
+      },
+      onDisconnect: () => send({ type: 'down' }),
+      onMessage: ({ text }) => send({ type: 'heard', text }),
+    },
+  )
+  return { send, reconnect: () => connection.reconnect(), leave }
+}
