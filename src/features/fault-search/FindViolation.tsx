@@ -13,31 +13,35 @@ import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { createCustomWorkspace } from '../../ui/state/custom-workspace.ts'
 import { addFix } from '../lesson/fix.tsx'
 import { SearchButton } from './SearchButton.tsx'
-import { useSearch } from './useSearch.ts'
+import { useFaultSearch } from './useFaultSearch.ts'
 import { strings } from './strings.ts'
 
-interface FindAWayProps {
+interface FindViolationProps {
   readonly scenario: Scenario
-  /** Left out: all rules are on, and anything that breaks will do. */
-  readonly suspect?: SettingUnderTest
-  /** What people call the suspect. */
+  /** The setting to test. If omitted, all safety rules are on and any violation counts. */
+  readonly underTest?: SettingUnderTest
+  /** The display name of the setting under test. */
   readonly name?: string
 }
 
-/** Beside a rule that is off or a setting that was turned: the shortest story in which that breaks a promise. */
-export function FindViolation({ scenario, suspect, name }: FindAWayProps) {
-  const quest = { scenario, underTest: suspect }
-  const search = useSearch<Counterexample>(async (seeker, seed, tell) =>
-    seeker.breakIt(quest, suspect ? await libraryOf(quest.scenario.protocol) : [], seed, tell),
+/** Searches for a minimal counterexample in which a disabled rule or a changed setting violates a guarantee. */
+export function FindViolation({ scenario, underTest, name }: FindViolationProps) {
+  const request = { scenario, underTest }
+  const search = useFaultSearch<Counterexample>(async (api, seed, report) =>
+    api.findViolation(request, underTest ? await loadLibraryScenarios(request.scenario.protocol) : [], seed, report),
   )
   const { state } = search
   return (
     <div className="mt-2">
-      {!suspect && <p className="mt-4 mb-2 text-14">{strings.allOn()}</p>}
-      {state?.is === 'found' ? (
-        <Story found={state.found} quest={quest} />
+      {!underTest && <p className="mt-4 mb-2 text-14">{strings.allRulesOn()}</p>}
+      {state?.status === 'found' ? (
+        <CounterexampleCard found={state.found} request={request} />
       ) : (
-        <SearchButton search={search} label={strings.find()} name={name && strings.findWithout({ suspect: name })}>
+        <SearchButton
+          search={search}
+          label={strings.findViolation()}
+          ariaLabel={name && strings.findViolationFor({ suspect: name })}
+        >
           {state && state.stage !== 'shrinking' && (
             <p className="font-semibold text-ink">{describeSearchProgress(state, false)}</p>
           )}
@@ -48,43 +52,45 @@ export function FindViolation({ scenario, suspect, name }: FindAWayProps) {
   )
 }
 
-async function libraryOf(protocol: string): Promise<readonly Scenario[]> {
-  const { scenarioCards: shelf } = await import('../../content/scenario-cards.ts')
-  return Promise.all([...shelf.values()].filter((each) => each.protocol === protocol).map(({ id }) => loadScenario(id)))
+async function loadLibraryScenarios(protocol: string): Promise<readonly Scenario[]> {
+  const { scenarioCards } = await import('../../content/scenario-cards.ts')
+  return Promise.all(
+    [...scenarioCards.values()].filter((card) => card.protocol === protocol).map(({ id }) => loadScenario(id)),
+  )
 }
 
-function Story({ found, quest }: { found: Counterexample; quest: SearchRequest }) {
+function CounterexampleCard({ found, request }: { found: Counterexample; request: SearchRequest }) {
   const { protocol, player } = useWorkspace()
   const opener = useOpener()
   const [{ headline, steps, why, remarks, scenario }] = useState(() =>
-    buildCounterexampleReport(found, quest, protocol, player.run().plan.budget),
+    buildCounterexampleReport(found, request, protocol, player.run().plan.budget),
   )
   const box = useRef<HTMLElement>(null)
-  // It takes the place of the button that was pressed. Whoever has gone on meanwhile is left alone.
+  // This card replaces the search button, so it takes the focus unless the user has moved it elsewhere.
   useEffect(() => {
     if (document.activeElement !== document.body) return
     box.current?.focus({ preventScroll: true })
     box.current?.scrollIntoView({ block: 'nearest' })
   }, [])
-  const open = (story: Scenario, isCompared: boolean) =>
+  const open = (failing: Scenario, withFix: boolean) =>
     void opener.workspace(async () => {
-      const work = await createCustomWorkspace(story, protocol)
-      if (isCompared) addFix(work)
-      work.player.play()
+      const workspace = await createCustomWorkspace(failing, protocol)
+      if (withFix) addFix(workspace)
+      workspace.player.play()
       useUi.setState({ tab: 'evidence', isInspectorOpen: false })
-      return work
+      return workspace
     })
   return (
     <section
       ref={box}
       tabIndex={-1}
-      aria-label={strings.story()}
+      aria-label={strings.counterexample()}
       className="rounded-card border-[1.5px] border-lost bg-bg p-3 text-14 outline-none"
     >
       <p className="font-bold">{headline}</p>
       <ol className="my-2 grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5 empty:hidden">
-        {steps.map(({ index: place, time, what }) => (
-          <li key={place} className="col-span-2 grid grid-cols-subgrid">
+        {steps.map(({ index, time, what }) => (
+          <li key={index} className="col-span-2 grid grid-cols-subgrid">
             <span className="text-end font-mono text-13 whitespace-nowrap text-muted">{time}</span>
             <span className="min-w-0 wrap-break-word">{what}</span>
           </li>
@@ -95,9 +101,9 @@ function Story({ found, quest }: { found: Counterexample; quest: SearchRequest }
         <Button variant="filled" onClick={() => open(scenario, false)}>
           {strings.watch()}
         </Button>
-        {quest.underTest && (
+        {request.underTest && (
           <Button variant="outline" onClick={() => open(scenario, true)}>
-            {strings[quest.underTest.current.rule === undefined ? 'besideKnob' : 'besideRule']()}
+            {strings[request.underTest.current.rule === undefined ? 'besideKnob' : 'besideRule']()}
           </Button>
         )}
       </div>

@@ -2,41 +2,41 @@ import type { ReactNode } from 'react'
 import { describeSearchProgress } from '../../view-model/narration/search/counterexample-report.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { translate } from '../../lib/i18n.ts'
-import type { useSearch } from './useSearch.ts'
+import type { useFaultSearch } from './useFaultSearch.ts'
 import { strings } from './strings.ts'
 
 interface SearchButtonProps {
-  readonly search: ReturnType<typeof useSearch<unknown>>
+  readonly search: ReturnType<typeof useFaultSearch<unknown>>
   readonly label: string
-  /** For those who hear several of them, one after the other. */
-  readonly name?: string | undefined
-  /** How far it is, while it goes. */
+  /** An accessible name that distinguishes several buttons with the same label. */
+  readonly ariaLabel?: string | undefined
+  /** Progress details, shown while the search runs. */
   readonly children?: ReactNode
 }
 
-/** One button that starts, stops and goes on, so that the focus stays; below it, what has come of it so far. */
-export function SearchButton({ search: { state, start, stop }, label, name, children }: SearchButtonProps) {
-  const isGoing = state?.is === 'going'
-  const text = isGoing ? strings.stop() : state?.is === 'stopped' ? strings.goOn() : label
+/** Starts, stops and resumes a search, and shows its status. A single button does all three, to keep the focus. */
+export function SearchButton({ search: { state, start, stop }, label, ariaLabel, children }: SearchButtonProps) {
+  const isRunning = state?.status === 'going'
+  const text = isRunning ? strings.stop() : state?.status === 'stopped' ? strings.resume() : label
   return (
     <>
       <Button
         variant="outline"
         className="text-14"
-        aria-label={text === label ? name : undefined}
-        onClick={isGoing ? stop : start}
+        aria-label={text === label ? ariaLabel : undefined}
+        onClick={isRunning ? stop : start}
       >
         {text}
       </Button>
-      {isGoing && (
+      {isRunning && (
         <div className="mt-2 text-13 text-muted tabular-nums">
           <progress aria-label={strings.searching()} className="mb-1 block w-full accent-ink" />
           {children}
         </div>
       )}
       <output className="mt-2 block text-14 empty:hidden">
-        {state?.is === 'stopped' && describeSearchProgress(state, true)}
-        {state?.is === 'failed' && strings.failed({ why: translate(state.why) })}
+        {state?.status === 'stopped' && describeSearchProgress(state, true)}
+        {state?.status === 'failed' && strings.failed({ why: translate(state.reason) })}
       </output>
     </>
   )

@@ -5,45 +5,54 @@ import type { ExerciseSpec } from '../../runtime/exercise-grading/grade.ts'
 import { searchForViolation, type FaultSearchProgress, type SearchRequest } from '../../runtime/fault-search/search.ts'
 import { findSimplestSolution } from '../../runtime/fault-search/goal-solver.ts'
 
-/** Searches beside the page. A search never pauses: whoever wants it to stop ends the worker. */
+/** The Web Worker for the fault search. A search never yields, so the caller stops it by terminating the worker. */
 
-export type Tell = (progress: Partial<FaultSearchProgress>) => void
+export type SearchProgressListener = (progress: Partial<FaultSearchProgress>) => void
 
-const TELL_EVERY_MS = 100
+const PROGRESS_INTERVAL_MS = 100
 
-function seldom(tell: Tell): Tell {
+function throttle(report: SearchProgressListener): SearchProgressListener {
   let last: { readonly at: number; readonly stage?: FaultSearchProgress['stage'] | undefined } = { at: 0 }
   return (progress) => {
     const now = { at: performance.now(), stage: progress.stage }
-    if (now.at - last.at < TELL_EVERY_MS && now.stage === last.stage) return
+    if (now.at - last.at < PROGRESS_INTERVAL_MS && now.stage === last.stage) return
     last = now
-    tell(progress)
+    report(progress)
   }
 }
 
-/** From the first find on. The search counts steps, and those of some protocols take three times as long as those of others. */
-const SHORTER_MS = 1400
+/** Time limit for shrinking. The search budget counts steps, which are three times slower in some protocols. */
+const SHRINK_TIMEOUT_MS = 1400
 
-async function breakIt(quest: SearchRequest, library: readonly Scenario[], seed: number, tell: Tell) {
-  const protocol = await loadProtocolFor(quest.scenario)
-  const told = seldom(tell)
+async function findViolation(
+  request: SearchRequest,
+  library: readonly Scenario[],
+  seed: number,
+  report: SearchProgressListener,
+) {
+  const protocol = await loadProtocolFor(request.scenario)
+  const throttled = throttle(report)
   let foundAt = Infinity
   const onProgress = (progress: FaultSearchProgress) => {
     if (progress.stage === 'shrinking') foundAt = Math.min(foundAt, performance.now())
-    told(progress)
+    throttled(progress)
   }
-  const isImpatient = () => performance.now() - foundAt > SHORTER_MS
-  return searchForViolation(quest, protocol, { library, seed, onProgress, shouldStop: isImpatient })
+  const shouldStop = () => performance.now() - foundAt > SHRINK_TIMEOUT_MS
+  return searchForViolation(request, protocol, { library, seed, onProgress, shouldStop })
 }
 
-const WAY_SECONDS = 2
+const SOLUTION_TIMEOUT_SECONDS = 2
 
-async function reach(exercise: ExerciseSpec, seed: number, tell: Tell) {
+async function findSolution(exercise: ExerciseSpec, seed: number, report: SearchProgressListener) {
   const protocol = await loadProtocolFor(exercise.authored)
-  return findSimplestSolution(exercise, protocol, { seed, seconds: WAY_SECONDS, onProgress: seldom(tell) })
+  return findSimplestSolution(exercise, protocol, {
+    seed,
+    seconds: SOLUTION_TIMEOUT_SECONDS,
+    onProgress: throttle(report),
+  })
 }
 
-const seeker = { breakIt, reach }
-export type Seeker = typeof seeker
+const api = { findViolation, findSolution }
+export type SearchWorkerApi = typeof api
 
-expose(seeker)
+expose(api)

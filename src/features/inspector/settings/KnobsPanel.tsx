@@ -53,12 +53,12 @@ function suspectOf(
   name: string,
   config: Config,
   { protocol, authored: story }: Plan,
-): { suspect: SettingUnderTest; name: string } | undefined {
+): { underTest: SettingUnderTest; name: string } | undefined {
   const rule = protocol.rules.find(({ id }) => id === name)
   if (rule)
-    return config.rules[name] === false ? { suspect: ruleUnderTest(name), name: translate(rule.title) } : undefined
+    return config.rules[name] === false ? { underTest: ruleUnderTest(name), name: translate(rule.title) } : undefined
   const knob = protocol.knobs[name]
   const [value, before] = [config[name], story.knobs?.[name] ?? knob?.default]
   if (!knob || isJsonEqual(value, before)) return undefined
-  return { suspect: knobUnderTest(name, value, before), name: getKnobName(knob) }
+  return { underTest: knobUnderTest(name, value, before), name: getKnobName(knob) }
 }

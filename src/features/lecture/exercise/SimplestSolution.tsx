@@ -3,29 +3,29 @@ import type { GoalSpec } from '../../../core/engine/scenario.ts'
 import type { GoalSolution } from '../../../runtime/fault-search/goal-solver.ts'
 import { formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { SearchButton } from '../../fault-search/SearchButton.tsx'
-import { useSearch } from '../../fault-search/useSearch.ts'
+import { useFaultSearch } from '../../fault-search/useFaultSearch.ts'
 import { strings } from '../../fault-search/strings.ts'
 import { doneText } from './grades.ts'
 
 /** Students will find the plainest way to a goal, and it may not be the one that was meant. `given`: the run in which it is set. */
 export function SimplestSolution({ goal, given }: { goal: GoalSpec; given: Plan }) {
-  const search = useSearch<GoalSolution>((seeker, seed, tell) =>
-    seeker.reach({ goal, authored: given.scenario }, seed, tell),
+  const search = useFaultSearch<GoalSolution>((seeker, seed, tell) =>
+    seeker.findSolution({ goal, authored: given.scenario }, seed, tell),
   )
   const { state } = search
-  const way = state?.is === 'found' ? state.found : undefined
+  const way = state?.status === 'found' ? state.found : undefined
   const count = way?.changeCount.faults ?? 0
   return (
     <div className="mt-3">
-      <SearchButton search={search} label={strings.findWay()}>
-        {state && strings.tryingWays({ count: state.runs, number: formatNumber(state.runs) })}
+      <SearchButton search={search} label={strings.findSolution()}>
+        {state && strings.solutionProgress({ count: state.runs, number: formatNumber(state.runs) })}
       </SearchButton>
       <output className="mt-2 block text-14 empty:hidden">
         {way && (
           <>
-            {count > 0 ? strings.way({ count }) : strings.wayWithoutFault()}
+            {count > 0 ? strings.solution({ count }) : strings.solutionWithoutFault()}
             <strong className="block">{doneText({ script: way.script }, given)}</strong>
-            <span className="text-muted">{strings.isItMeant()}</span>
+            <span className="text-muted">{strings.tightenGoalHint()}</span>
           </>
         )}
       </output>

@@ -1,0 +1,92 @@
+import { proxy, type Remote } from 'comlink'
+import { useEffect, useRef, useState } from 'react'
+import type { FaultSearchProgress } from '../../runtime/fault-search/search.ts'
+import { createWorkerClient, getWorkerCount } from '../../ui/browser/worker-client.ts'
+import type { SearchWorkerApi, SearchProgressListener } from './worker.ts'
+
+/** The state of a fault search. `runs` counts all workers, including the runs before a stop and resume. */
+export type FaultSearchState<Result> = FaultSearchProgress &
+  (
+    | { readonly status: 'going' | 'stopped' }
+    | { readonly status: 'found'; readonly found: Result }
+    | { readonly status: 'failed'; readonly reason: string }
+  )
+
+/** Runs the search in one worker. Each worker gets a different seed. */
+type SearchFn<Result> = (
+  api: Remote<SearchWorkerApi>,
+  seed: number,
+  report: SearchProgressListener,
+) => Promise<{ readonly found?: Result; readonly runs: number }>
+
+const MAX_WORKERS = 4
+/** Stops a forgotten search from draining the battery. */
+const TIMEOUT_MS = 60_000
+
+/**
+ * Runs one search at a time in parallel workers, until the first result or until the component unmounts. Give the
+ * component a `key` that changes with the search input.
+ */
+export function useFaultSearch<Result>(search: SearchFn<Result>) {
+  const [state, setState] = useState<FaultSearchState<Result>>()
+  const running = useRef({ end: () => {}, nextSeed: 0 })
+  useEffect(() => () => running.current.end(), [])
+
+  const stop = () => {
+    running.current.end()
+    setState((current) => (current?.status === 'going' ? { ...current, status: 'stopped' } : current))
+  }
+  const start = () => {
+    const { end: endPrevious, nextSeed } = running.current
+    endPrevious()
+    const size = getWorkerCount(MAX_WORKERS)
+    const workers = Array.from({ length: size }, () =>
+      createWorkerClient<SearchWorkerApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })),
+    )
+    const timer = setTimeout(stop, TIMEOUT_MS)
+    const progressByWorker = workers.map((): FaultSearchProgress => ({ runs: 0, stage: 'own' }))
+    const previousRuns = state?.status === 'stopped' ? state.runs : 0
+    let [isOver, remaining] = [false, size]
+    const end = () => {
+      isOver = true
+      clearTimeout(timer)
+      for (const { terminate } of workers) terminate()
+    }
+    const update = (toState: (total: FaultSearchProgress) => FaultSearchState<Result>) => {
+      if (isOver) return
+      const next = toState(mergeProgress(progressByWorker, previousRuns))
+      setState(next)
+      if (next.status !== 'going') end()
+    }
+    const runWorker = async ({ api, guard }: (typeof workers)[number], i: number) => {
+      const report: SearchProgressListener = (progress) => {
+        progressByWorker[i] = { runs: 0, stage: 'own', ...progressByWorker[i], ...progress }
+        update((total) => ({ ...total, status: 'going' }))
+      }
+      try {
+        const { found, runs } = await guard(search(api, nextSeed + i, proxy(report)))
+        report({ runs })
+        if (found !== undefined) update((total) => ({ ...total, status: 'found', found }))
+        else if (--remaining === 0) update((total) => ({ ...total, status: 'stopped' }))
+      } catch (error) {
+        const reason = error instanceof Error ? error.message : String(error)
+        if (--remaining === 0) update((total) => ({ ...total, status: 'failed', reason }))
+      }
+    }
+    running.current = { end, nextSeed: nextSeed + size }
+    update((total) => ({ ...total, status: 'going' }))
+    workers.forEach((worker, i) => void runWorker(worker, i))
+  }
+  return { state, start, stop }
+}
+
+const stages: readonly FaultSearchProgress['stage'][] = ['shrinking', 'elsewhere', 'own']
+
+const mergeProgress = (
+  progressByWorker: readonly FaultSearchProgress[],
+  previousRuns: number,
+): FaultSearchProgress => ({
+  runs: progressByWorker.reduce((sum, { runs }) => sum + runs, previousRuns),
+  stage: stages.find((stage) => progressByWorker.some((progress) => progress.stage === stage)) ?? 'own',
+  undecided: progressByWorker.find(({ undecided }) => undecided)?.undecided,
+})
