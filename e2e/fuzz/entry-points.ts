@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createHash } from 'node:crypto'
-import { Examination } from '../../src/features/history-checker/examine.ts'
+import { HistoryCheckSession } from '../../src/features/history-checker/check-session.ts'
 import { readText as readTyped } from '../../src/features/scenario-editor/text/read.ts'
 import { hintIn } from '../../src/features/scenario-editor/text/hint.ts'
 import { readLectureFile } from '../../src/features/lecture/file.ts'
@@ -216,9 +216,9 @@ const dropped: Pick<EntryPoint, 'open'> = {
     // Its own pattern is tried where the page can end it.
     if (isLog && texts.some(parseShivizPattern)) return 'has a pattern'
     if (isLog) return `${texts.flatMap(splitShivizRuns).length} runs, ${mergeShivizLogs(texts).events.length} events`
-    const examination = new Examination()
+    const examination = new HistoryCheckSession()
     const entries = examination.read(texts.map((each, i) => ({ name: `${i}.txt`, text: each })))
-    for (const [place] of entries.slice(0, 20).entries()) examination.judge(place, {})
+    for (const [place] of entries.slice(0, 20).entries()) examination.check(place, {})
     return `${entries.length} histories`
   },
 }

@@ -3,18 +3,18 @@ import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { usePlayer, useOpener } from '../ui/state/usePlayer.ts'
 import { CloseContext } from '../ui/components/error-boundary/ErrorBoundary.tsx'
 import { closeTrace, useTrace } from '../features/trace-viewer/store.ts'
-import { close, useCheck } from '../features/history-checker/store.ts'
-import { strings } from '../features/history-checker/texts.ts'
+import { closeHistories, useHistoryChecker } from '../features/history-checker/store.ts'
+import { strings } from '../features/history-checker/strings.ts'
 import { openFiles } from './open-files.ts'
 import { useStableCallback } from '../ui/hooks/useStableCallback.ts'
 
-const CheckView = lazyComponent(() => import('../features/history-checker/CheckView.tsx'), 'CheckView')
+const CheckView = lazyComponent(() => import('../features/history-checker/HistoryChecker.tsx'), 'HistoryChecker')
 const TraceView = lazyComponent(() => import('../features/trace-viewer/TraceView.tsx'), 'TraceView')
 
 /** Waits for a file to be dropped anywhere on the page, and shows what is known of a history over the page. */
 export function FileDrop() {
   const player = usePlayer()
-  const isOpen = useCheck(({ opened }) => opened !== null)
+  const isOpen = useHistoryChecker(({ opened }) => opened !== null)
   const isTraced = useTrace(({ open }) => open !== null)
   const opener = useOpener()
   const isDragging = useDroppedFiles(useStableCallback((files) => void openFiles(files, opener)))
@@ -25,7 +25,7 @@ export function FileDrop() {
   return (
     <>
       {isOpen && (
-        <CloseContext value={close}>
+        <CloseContext value={closeHistories}>
           <CheckView />
         </CloseContext>
       )}
@@ -83,7 +83,7 @@ function DropHere() {
       <div className="flex h-full w-full items-center justify-center rounded-card border-[3px] border-dashed border-ink">
         <div className="max-w-2xl rounded-card bg-bg p-8 text-center">
           <p className="text-28 font-bold">{strings.dropHere()}</p>
-          <p className="mt-1 text-18 text-balance text-muted">{strings.whatIsRead()}</p>
+          <p className="mt-1 text-18 text-balance text-muted">{strings.supportedFormats()}</p>
         </div>
       </div>
     </div>

@@ -1,8 +1,8 @@
 import { inputLimits } from '../core/engine/input-limits.ts'
 import { useUi } from '../ui/state/ui-store.ts'
 import type { WorkspaceOpener } from '../ui/state/workspace.ts'
-import { close, openHistories } from '../features/history-checker/store.ts'
-import { strings } from '../features/history-checker/texts.ts'
+import { closeHistories, openHistories } from '../features/history-checker/store.ts'
+import { strings } from '../features/history-checker/strings.ts'
 import { getUrlsFromLab } from '../features/book/urls.ts'
 import { isChapterFile, openChapterFile } from '../features/book/custom/storage.ts'
 import { complain } from '../features/share/open.ts'
@@ -25,13 +25,13 @@ export async function openFiles(files: readonly File[], opener: WorkspaceOpener)
   if (!first) return undefined
   if (files.length === 1 && work !== undefined) {
     // It is the run that is to be seen then.
-    close()
+    closeHistories()
     closeTrace()
     return openWorkFile(work, first.name, opener)
   }
   if (files.length === 1 && isChapterFile(first)) return openChapter(first)
   if (works.every((each) => each !== undefined))
-    return notify({ text: strings.ofSeveralKinds({ count: files.length }), actions: [] })
+    return notify({ text: strings.mixedFileKinds({ count: files.length }), actions: [] })
   // Both viewers name the files that they skip.
   const logs = files.filter((_, i) => traces[i])
   const others = files.filter((_, i) => !traces[i])

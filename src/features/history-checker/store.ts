@@ -8,72 +8,76 @@ import { translate } from '../../lib/i18n.ts'
 import { runLongTask, isAbortError } from '../../ui/state/long-task.ts'
 import { createWorkerClient, type WorkerClient } from '../../ui/browser/worker-client.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import type { As, Entry, Examination, Excerpt, Mark } from './examine.ts'
-import { strings } from './texts.ts'
+import type {
+  CheckOverrides,
+  HistoryEntry,
+  HistoryCheckSession,
+  HistoryFileExcerpt,
+  HistoryVerdict,
+} from './check-session.ts'
+import { strings } from './strings.ts'
 
-/** One history, judged. */
-export interface Case {
-  /** Tells it from whatever was shown before. */
-  readonly turn: number
+export interface DisplayedHistory {
+  /** Unique to each check, for use as a React key. */
+  readonly requestId: number
   readonly index: number
-  readonly as: As
+  readonly overrides: CheckOverrides
   readonly history: History
-  readonly judgement: HistoryCheckResult
-  /** Sentences on what the reader converted, ignored or guessed. */
+  readonly result: HistoryCheckResult
+  /** Notes on what the parser converted, ignored or guessed. */
   readonly notes: readonly string[]
-  /** Where the culprit was answered, if the file has a line for each event. */
+  /** The line of the violating call's response, if the file has one line per event. */
   readonly sinceLine?: number
 }
 
-/** Files that could be read, as a rule one. */
-export interface Opened {
+/** The open history files (usually one) and their check results. */
+export interface HistoryFiles {
   readonly files: readonly TextFile[]
-  readonly entries: readonly Entry[]
+  readonly entries: readonly HistoryEntry[]
   readonly skipped: readonly Pick<SkippedFile, 'name' | 'why'>[]
-  /** Of the first histories, as the file says to judge them: the others are not judged yet. */
-  readonly marks: readonly Mark[]
-  /** Whether the rest is still being judged. */
-  readonly isMarking: boolean
-  /** Undefined: the first is still being judged. */
-  readonly shown?: Case
+  /** The verdicts so far, without overrides, in the order of `entries`. */
+  readonly verdicts: readonly HistoryVerdict[]
+  /** True while the remaining histories are being checked. */
+  readonly isChecking: boolean
+  /** The displayed history, or `undefined` until the first check finishes. */
+  readonly checked?: DisplayedHistory
 }
 
-/** What the page knows of the history file that it was given. */
-export const useCheck = create<{ readonly opened: Opened | null }>()(() => ({ opened: null }))
+export const useHistoryChecker = create<{ readonly opened: HistoryFiles | null }>()(() => ({ opened: null }))
 
-const change = (what: Partial<Opened>): void =>
-  useCheck.setState(({ opened }) => ({ opened: opened && { ...opened, ...what } }))
+const update = (patch: Partial<HistoryFiles>): void =>
+  useHistoryChecker.setState(({ opened }) => ({ opened: opened && { ...opened, ...patch } }))
 
-/** What the page calls them. */
-export const nameOf = (files: readonly { readonly name: string }[]): string => files.map(({ name }) => name).join(' + ')
+export const joinFileNames = (files: readonly { readonly name: string }[]): string =>
+  files.map(({ name }) => name).join(' + ')
 
 const MiB = 1024 * 1024
 
-const hireExaminer = (): WorkerClient<Examination> =>
-  createWorkerClient<Examination>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
+const createCheckWorker = (): WorkerClient<HistoryCheckSession> =>
+  createWorkerClient<HistoryCheckSession>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
 
-/** Has read the files that are open; null once somebody has stopped it. */
-let examiner: WorkerClient<Examination> | null = null
-/** Of what is to be shown: only the last counts. */
-let turn = 0
+/** The worker that has parsed the open files, or `null` after it was stopped. */
+let worker: WorkerClient<HistoryCheckSession> | null = null
+/** The id of the latest `showHistory` call. Errors from earlier calls are ignored. */
+let requestId = 0
 
 /** Reads the files and shows their first history. The current view stays open until reading succeeds; then `onRead` is called. */
-export async function openHistories(given: readonly File[], onRead: () => void): Promise<void> {
-  const file = nameOf(given)
-  const size = given.reduce((sum, each) => sum + each.size, 0)
-  const most = inputLimits.logFileBytes
-  if (size > most) return complain(strings.tooLarge({ file, size: Math.ceil(size / MiB), most: most / MiB }))
+export async function openHistories(inputs: readonly File[], onRead: () => void): Promise<void> {
+  const file = joinFileNames(inputs)
+  const size = inputs.reduce((sum, input) => sum + input.size, 0)
+  const maxBytes = inputLimits.logFileBytes
+  if (size > maxBytes) return showError(strings.tooLarge({ file, size: Math.ceil(size / MiB), most: maxBytes / MiB }))
   useUi.setState({ drawer: null, menu: null, notice: null })
-  const next = hireExaminer()
+  const next = createCheckWorker()
   try {
     const { files, entries, skipped } = await runLongTask(strings.reading({ file }), async () => {
-      // Not in the worker: that of a page that was opened as a file gets nothing out of one in WebKit.
+      // Read on the main thread: in WebKit, a worker of a `file:` page cannot read a `File`.
       const results = await Promise.allSettled(
-        given.map(async (each) => ({ name: each.name, text: await each.text() })),
+        inputs.map(async (input) => ({ name: input.name, text: await input.text() })),
       )
       const texts = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []))
       if (texts.length === 0) throw new DOMException('No file can be read', 'NotReadableError')
-      const unreadable = given
+      const unreadable = inputs
         .filter((_, i) => results[i]?.status === 'rejected')
         .map(({ name }) => ({ name, why: strings.unreadable({ file: name }) }))
       return {
@@ -82,103 +86,102 @@ export async function openHistories(given: readonly File[], onRead: () => void):
         skipped: [...(await next.guard(next.api.skipped())), ...unreadable],
       }
     })
-    examiner?.terminate()
-    examiner = next
+    worker?.terminate()
+    worker = next
     onRead()
-    const isMarking = entries.length > 1
-    useCheck.setState({ opened: { files, entries, skipped, marks: [], isMarking } })
-    void show(0)
-    if (isMarking) {
-      await markAll(next, entries.length).catch((error: unknown) => {
-        letGo()
-        tell(error, file)
+    const isChecking = entries.length > 1
+    useHistoryChecker.setState({ opened: { files, entries, skipped, verdicts: [], isChecking } })
+    void showHistory(0)
+    if (isChecking) {
+      await checkAll(next, entries.length).catch((error: unknown) => {
+        releaseWorker()
+        reportFailure(error, file)
       })
     }
   } catch (error) {
     next.terminate()
-    tell(error, file)
+    reportFailure(error, file)
   }
 }
 
-async function markAll({ guard: hear, api: call }: WorkerClient<Examination>, count: number): Promise<void> {
-  for (let marks: readonly Mark[] = []; marks.length < count;) {
-    marks = [...marks, ...(await hear(call.marks(marks.length)))]
-    change({ marks, isMarking: marks.length < count })
+async function checkAll({ guard, api }: WorkerClient<HistoryCheckSession>, count: number): Promise<void> {
+  for (let verdicts: readonly HistoryVerdict[] = []; verdicts.length < count;) {
+    verdicts = [...verdicts, ...(await guard(api.verdicts(verdicts.length)))]
+    update({ verdicts, isChecking: verdicts.length < count })
   }
 }
 
-/** Judges one of the histories and shows it. */
-export async function show(index: number, as: As = {}): Promise<void> {
-  const { opened } = useCheck.getState()
+/** Checks the history at `index` and displays the result. */
+export async function showHistory(index: number, overrides: CheckOverrides = {}): Promise<void> {
+  const { opened } = useHistoryChecker.getState()
   const entry = opened?.entries[index]
   if (!opened || !entry) return
-  turn += 1
-  const mine = turn
-  const text = strings.judging({ count: entry.calls, model: as.model ?? entry.model })
+  requestId += 1
+  const id = requestId
+  const text = strings.checking({ count: entry.calls, model: overrides.model ?? entry.model })
   try {
-    const shown = await runLongTask(text, async (_, tellShare) => {
-      const { guard: hear, api: call } = present(opened)
-      const { history, ...rest } = await hear(call.judge(index, as, proxy(tellShare)))
+    const checked = await runLongTask(text, async (_, reportProgress) => {
+      const { guard, api } = ensureWorker(opened)
+      const { history, ...rest } = await guard(api.check(index, overrides, proxy(reportProgress)))
       const calls: Call[] = []
-      let piece: readonly Call[]
+      let chunk: readonly Call[]
       do {
-        piece = await hear(call.calls(calls.length))
-        calls.push(...piece)
-      } while (piece.length > 0)
-      return { ...rest, turn: mine, index, as, history: { ...history, calls } }
+        chunk = await guard(api.calls(calls.length))
+        calls.push(...chunk)
+      } while (chunk.length > 0)
+      return { ...rest, requestId: id, index, overrides, history: { ...history, calls } }
     })
-    change({ shown })
+    update({ checked })
   } catch (error) {
-    // Another one is to be shown instead.
-    if (mine !== turn) return
-    if (!isOfHistory(error)) letGo()
-    tell(error, nameOf(opened.files))
+    // A newer request has superseded this one.
+    if (id !== requestId) return
+    if (!isHistoryError(error)) releaseWorker()
+    reportFailure(error, joinFileNames(opened.files))
   }
 }
 
-/** The lines of the file that tell of a call; undefined where it has none of its own. */
-export async function excerptOf(index: number, id: string): Promise<Excerpt | undefined> {
-  const { opened } = useCheck.getState()
+/** Fetches the source lines of a call, or `undefined` if the file does not have one line per event. */
+export async function fetchExcerpt(index: number, id: string): Promise<HistoryFileExcerpt | undefined> {
+  const { opened } = useHistoryChecker.getState()
   if (!opened) return undefined
-  const { guard: hear, api: call } = present(opened)
-  return hear(call.excerpt(index, id))
+  const { guard, api } = ensureWorker(opened)
+  return guard(api.excerpt(index, id))
 }
 
-function present({ files }: Opened): WorkerClient<Examination> {
-  if (!examiner) {
-    examiner = hireExaminer()
-    void examiner.api.read(files)
+function ensureWorker({ files }: HistoryFiles): WorkerClient<HistoryCheckSession> {
+  if (!worker) {
+    worker = createCheckWorker()
+    void worker.api.read(files)
   }
-  return examiner
+  return worker
 }
 
-/** What has been found out so far stays; where nothing can be seen yet, there is nothing to stay for. */
-function letGo(): void {
-  examiner?.terminate()
-  examiner = null
-  useCheck.setState(({ opened }) => ({
-    opened: opened && (opened.shown || opened.entries.length > 1) ? { ...opened, isMarking: false } : null,
+/** Terminates the worker and keeps the results so far. Closes the view if it has nothing to show yet. */
+function releaseWorker(): void {
+  worker?.terminate()
+  worker = null
+  useHistoryChecker.setState(({ opened }) => ({
+    opened: opened && (opened.checked || opened.entries.length > 1) ? { ...opened, isChecking: false } : null,
   }))
 }
 
-export function stop(): void {
-  letGo()
+export function stopChecking(): void {
+  releaseWorker()
   useUi.getState().longTask?.cancel()
 }
 
-export function close(): void {
-  stop()
-  useCheck.setState({ opened: null })
+export function closeHistories(): void {
+  stopChecking()
+  useHistoryChecker.setState({ opened: null })
 }
 
-/** A history that cannot be read or judged, and why. */
-const isOfHistory = (error: unknown): error is Error => error instanceof Error && error.name === 'HistoryError'
+const isHistoryError = (error: unknown): error is Error => error instanceof Error && error.name === 'HistoryError'
 
-function tell(error: unknown, file: string): void {
+function reportFailure(error: unknown, file: string): void {
   if (isAbortError(error)) return
-  if (isOfHistory(error)) complain(translate(error.message))
-  else if (error instanceof DOMException) complain(strings.unreadable({ file }))
-  else complain(strings.brokeOff({ file }))
+  if (isHistoryError(error)) showError(translate(error.message))
+  else if (error instanceof DOMException) showError(strings.unreadable({ file }))
+  else showError(strings.checkAborted({ file }))
 }
 
-const complain = (text: string): void => useUi.getState().setNotice({ text, actions: [] })
+const showError = (text: string): void => useUi.getState().setNotice({ text, actions: [] })

@@ -1,101 +1,122 @@
-import { sessionOf } from '../../core/checkers/operation-strings.ts'
-import type { Call, InitialValue } from '../../core/checkers/history.ts'
-import type { Anomaly, TxnDependency } from '../../core/checkers/isolation/anomalies.ts'
-import type { IsolationResult } from '../../core/checkers/isolation/result.ts'
-import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
-import type { LinearizabilityResult } from '../../core/checkers/linearizability/result.ts'
-import { toCanonicalEdn } from '../../core/checkers/edn-literals.ts'
-import { translate } from '../../lib/i18n.ts'
-import type { Entry } from './examine.ts'
-import type { Case } from './store.ts'
-import { strings } from './texts.ts'
+import { defineStrings } from '../../lib/i18n.ts'
 
-export const isIsolation = (judgement: HistoryCheckResult): judgement is IsolationResult => 'anomalies' in judgement
+export const strings = defineStrings('check', {
+  // Opening files
+  anotherFile: 'Another file …',
+  backToRun: 'Back to the run',
+  dropHere: 'Drop the file here',
+  mixedFileKinds:
+    'These {count} files do not go together. Several at once may be histories to check, or the logs of one run with vector clocks; anything else comes alone.',
+  supportedFormats:
+    'A history to check (a Jepsen log, EDN, JSON), a log with vector clocks (ShiViz), an essay in Markdown, or what was saved from this page: work, a lecture, a scenario, a history. It stays in this browser.',
+  reading: 'Reading {file} …',
+  tooLarge:
+    '{file} has {size} MiB, and the page reads up to {most}. Check it on the command line, as JSON lines with a history in each: npm run -s check -- {file}',
+  checkAborted:
+    'Checking {file} broke off: it may need more memory than the browser gives. On the command line there is more: npm run -s check -- {file}',
+  unreadable:
+    'The browser cannot read {file}: it may be a folder, or may have been moved or changed since. Choose it again.',
+  skipped: {
+    one: 'Skipped {count} file that cannot be read as a history: {files}',
+    other: 'Skipped {count} files that cannot be read as histories: {files}',
+  },
+  checkOf: 'Check of {file}',
+  callsOfOneProcess: { one: '{count} call of one process', other: '{count} calls of one process' },
+  callsOfProcesses: {
+    one: '{count} call of {processes} processes',
+    other: '{count} calls of {processes} processes',
+  },
 
-export const isLinearizability = (judgement: HistoryCheckResult): judgement is LinearizabilityResult =>
-  !isIsolation(judgement) && !('rule' in judgement)
+  // History list
+  histories: 'Histories of the file',
+  stop: 'Stop',
+  checkProgress: '{judged} of {all} judged …',
+  checkStopped: 'Stopped: {judged} of {all} judged',
+  historyCount: { one: '{count} history', other: '{count} histories' },
+  allAsExpected: {
+    one: '{count} history, as the file expects',
+    other: '{count} histories, all as the file expects',
+  },
+  someNotAsExpected: {
+    one: '{count} history, {differing} not as the file expects',
+    other: '{count} histories, {differing} not as the file expects',
+  },
+  withViolation: { one: '{count} with a violation', other: '{count} with a violation' },
+  withoutViolation: { one: '{count} without', other: '{count} without' },
+  notLinearizable: { one: '{count} not linearizable', other: '{count} not linearizable' },
+  linearizable: { one: '{count} linearizable', other: '{count} linearizable' },
+  undecided: { one: '{count} undecided', other: '{count} undecided' },
+  differing: { one: '{count} other than the file says', other: '{count} other than the file says' },
+  differs: '≠ file',
+  calls: { one: '{count} call', other: '{count} calls' },
+  showMore: 'Show more of the {count}',
+  isViolated: 'violated',
+  holds: 'holds',
+  isUndecided: 'undecided',
+  notCheckedYet: 'not judged yet',
 
-const unitOf = ({ history }: Case) => history.calls[0]?.when.unit ?? 'event'
+  // Check options
+  model: 'Judged as',
+  initialValue: 'At first',
+  assumed: 'Assumed, since the file does not say: {what}.',
+  assumedModel: 'the {model} model, as {why}',
+  assumedInitial: 'at first {value}',
+  unwrittenValue: 'a value that no transaction writes',
+  skippedLines: {
+    one: 'Left out, as nothing is judged by it: line {line}, “{text}”',
+    other: 'Left out, as nothing is judged by them: {count} lines, the first is line {line}, “{text}”',
+  },
+  checkAs: 'Judge it as {model}',
+  checkWithInitial: 'Judge it with {value} at first',
+  anything: 'anything',
+  checking: { one: 'Judging {count} call as {model} …', other: 'Judging {count} calls as {model} …' },
 
-/** Where a file tells neither times nor lines of its own, events are counted. */
-export function whenWords(shown: Case, unit = unitOf(shown)): (when: number) => string {
-  switch (unit) {
-    case 'us': {
-      const { calls } = shown.history
-      // In a short history, different times would round to the same millisecond.
-      const digits = (calls.at(-1)?.when.start ?? 0) - (calls[0]?.when.start ?? 0) < 100_000 ? 6 : 3
-      return (micros) => strings.seconds({ number: (micros / 1_000_000).toFixed(digits) })
-    }
-    case 'line':
-      return (number) => strings.line({ number })
-    case 'event':
-      return (number) => strings.event({ number })
-  }
-}
+  // Verdict
+  undecidedHeadline: 'Undecided',
+  noAnomaly: 'No anomaly',
+  anomalies: { one: '{count} anomaly', other: '{count} anomalies' },
+  isValid: 'Valid by Maelstrom’s rule',
+  isInvalid: 'Invalid by Maelstrom’s rule',
+  isLinearizable: 'Linearizable',
+  isNotLinearizable: 'Not linearizable',
+  notLinearizableSince: 'Not linearizable since {when}',
+  beforeAll: 'Before all: {why}',
 
-/** The verdict in as few words as there are. */
-export function headline(shown: Case, calls: ReadonlyMap<string, Call>): string {
-  const { judgement, sinceLine } = shown
-  if (judgement.holds === null) return strings.isUndecidedAtAll()
-  if (isIsolation(judgement)) return judgement.holds ? strings.noAnomaly() : anomaliesText(judgement.anomalies)
-  if ('rule' in judgement) return judgement.holds ? strings.isValid() : strings.isInvalid()
-  if (judgement.holds) return strings.isLinearizable()
-  const culprit = calls.get(judgement.culprit)
-  const { unit, end: answeredAt } = culprit?.location ?? culprit?.when ?? {}
-  if (sinceLine !== undefined) return strings.notLinearizableSince({ when: strings.line({ number: sinceLine }) })
-  return answeredAt === undefined
-    ? strings.isNotLinearizable()
-    : strings.notLinearizableSince({ when: whenWords(shown, unit)(answeredAt) })
-}
+  // Times and processes
+  seconds: '{number} s',
+  line: 'line {number}',
+  event: 'event {number}',
+  openSpan: '{start} on',
+  span: '{start} to {end}',
+  process: 'process {number}',
 
-export function initialText(initial: InitialValue): string {
-  if (initial === 'any') return strings.anything()
-  return toCanonicalEdn(initial.value)
-}
+  // Calls
+  callsTitle: 'Calls',
+  callsOfHistory: 'Calls of the history',
+  onlyFailing: 'Only what fails',
+  showCulprit: 'Show the culprit',
+  key: 'Key',
+  nextKey: 'Next key',
+  selectedCall: 'The selected call',
+  linesOfFile: 'Lines of the file',
+  answered: 'answered',
+  failed: 'failed, no effect',
+  noAnswer: 'no answer',
 
-/** What the file does not say, and nobody has chosen either; empty where all is known. */
-export function assumedText({ as, history }: Case, { model, assumed }: Entry): string {
-  const parts = [
-    ...(assumed.model === undefined || as.model !== undefined
-      ? []
-      : [strings.assumedModel({ model, why: translate(assumed.model) })]),
-    ...(assumed.initial === undefined ||
-    as.initial !== undefined ||
-    ['mutex', 'echo', 'unique-ids'].includes(history.model)
-      ? []
-      : [
-          strings.assumedInitial({
-            value: history.model === 'rw-register' ? strings.unwrittenValue() : initialText(history.initial),
-          }),
-        ]),
-  ]
-  return parts.length === 0 ? '' : strings.assumed({ what: parts.join('; ') })
-}
-
-/** From where to where: `line 3 to 7`, `event 3 on`. */
-export function spanText({ when, location = when }: Call, shown: Case): string {
-  const { unit, start, end } = location
-  const words = whenWords(shown, unit)
-  if (end === undefined) return strings.on({ start: words(start) })
-  return strings.span({ start: words(start), end: unit === 'us' ? words(end) : end })
-}
-
-/** `process 3`: a file may number its processes only. Whoever has a name keeps it, after an unknown outcome too. */
-export const processText = (process: string): string =>
-  /^\d/.test(process) ? strings.process({ number: process }) : sessionOf({ process })
-
-/** `G2-item · write skew`: Adya's and Elle's name, and the students' word. */
-export const anomalyName = ({ type, called }: Anomaly): string =>
-  called === undefined ? type : `${type} · ${translate(called)}`
-
-/** `rw x`: what makes one transaction come before another. */
-export const edgeText = ({ kind, key }: TxnDependency): string => (key === undefined ? kind : `${kind} ${key}`)
-
-function anomaliesText(anomalies: readonly Anomaly[]): string {
-  const [first, ...more] = anomalies
-  return first && more.length === 0 ? anomalyName(first) : strings.anomalies({ count: anomalies.length })
-}
-
-/** The judge's words on the page, where they begin as a sentence does. */
-export const sentence = (why: string): string =>
-  translate(why.replace(/^(before|it|process|then) /, (first) => first.charAt(0).toUpperCase() + first.slice(1)))
+  // Evidence
+  why: 'Why',
+  noProof: 'There is no proof either way.',
+  involved: 'The operations involved',
+  linearization: 'An order that explains every answer',
+  failingPart: {
+    one: 'The part that fails by itself: {part} of {count} call',
+    other: 'The part that fails by itself: {part} of {count} calls',
+  },
+  longestOrder: 'The longest order, and why the culprit fits nowhere in it',
+  callsBefore: { one: '{count} call before', other: '{count} calls before' },
+  culprit: '{call}, the culprit',
+  processAndTime: '{process}, {when}',
+  ruledOut: 'Ruled out, and with them every stronger level',
+  cycle: 'Which transaction must come before which; the list below tells it in words',
+  moreAnomalies: { one: '{count} more like it', other: '{count} more like it' },
+})

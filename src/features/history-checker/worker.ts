@@ -1,4 +1,4 @@
 import { expose } from 'comlink'
-import { Examination } from './examine.ts'
+import { HistoryCheckSession } from './check-session.ts'
 
-expose(new Examination())
+expose(new HistoryCheckSession())

@@ -4,7 +4,7 @@ import { parseShivizPattern } from '../../core/history-formats/shiviz-pattern.ts
 import type { ClockConflict } from '../../core/history-formats/vector-clocks.ts'
 import { isAbortError, runLongTask } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { close } from '../history-checker/store.ts'
+import { closeHistories } from '../history-checker/store.ts'
 import { translate } from '../../lib/i18n.ts'
 import { useTrace, type OpenTrace } from './store.ts'
 import type { Given, TracedRun, Answer, Read } from './worker.ts'
@@ -107,7 +107,7 @@ function take(open: OpenTrace, conflict: ClockConflict | undefined): void {
 }
 
 function show(open: OpenTrace): void {
-  close()
+  closeHistories()
   useUi.setState({ drawer: null, menu: null, notice: null })
   useTrace.setState({ open })
 }

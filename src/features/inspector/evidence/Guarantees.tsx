@@ -103,7 +103,7 @@ function Standing({ pledge, isOver }: { pledge: GuaranteeStatus; isOver: boolean
 }
 
 const OrderWithPlaces = lazyComponent(async () => {
-  const { OrderWithPlaces: Part } = await import('../../history-checker/Why.tsx')
+  const { PartialLinearization: Part } = await import('../../history-checker/LinearizabilityEvidence.tsx')
   return { Part }
 }, 'Part')
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { stretchesOf } from './Why.tsx'
+import { splitLinearization } from './LinearizabilityEvidence.tsx'
 
-test('the order is cut where the culprit was tried, and nothing of it is left out', () => {
+test('splits the order at each tried position and keeps every call', () => {
   const order = ['a', 'b', 'c', 'd', 'e']
   const places = [
     { after: null, why: 'too early' },
     { after: 'c', why: 'it is 1 there' },
     { after: 'd', why: 'it is 2 there' },
   ]
-  expect(stretchesOf({ order, places })).toEqual([
+  expect(splitLinearization({ order, places })).toEqual([
     { ids: [], why: 'too early' },
     { ids: ['a', 'b', 'c'], why: 'it is 1 there' },
     { ids: ['d'], why: 'it is 2 there' },
@@ -16,6 +16,6 @@ test('the order is cut where the culprit was tried, and nothing of it is left ou
   ])
 })
 
-test('where no place was tried, the order is in one piece', () => {
-  expect(stretchesOf({ order: ['a', 'b'], places: [] })).toEqual([{ ids: ['a', 'b'] }])
+test('returns one segment if no position was tried', () => {
+  expect(splitLinearization({ order: ['a', 'b'], places: [] })).toEqual([{ ids: ['a', 'b'] }])
 })

@@ -3,67 +3,70 @@ import type { WorkloadResult } from '../../core/checkers/maelstrom/result.ts'
 import { formatHistoryOp } from '../../view-model/scene/format-requests.ts'
 import { ViolationIcon, Icon } from '../../ui/components/Icon.tsx'
 import { Section } from '../../ui/components/Section.tsx'
-import type { Case } from './store.ts'
-import { strings } from './texts.ts'
-import { processText, spanText, sentence } from './strings.ts'
+import type { DisplayedHistory } from './store.ts'
+import { strings } from './strings.ts'
+import { formatProcess, formatCallSpan, translateAsSentence } from './format.ts'
 import { useState, type ReactNode } from 'react'
 import type { Call } from '../../core/checkers/history.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
-type WhyProps = Choosing & { readonly shown: Case; readonly result: LinearizabilityResult }
+type EvidenceProps = CallSelection & { readonly checked: DisplayedHistory; readonly result: LinearizabilityResult }
 
-/** The evidence: an order where there is one, what stands against every order where there is none. */
-export function Why({ result, shown, ...choosing }: WhyProps) {
+/** Shows a valid linearization, or the calls that prove that none exists. */
+export function LinearizabilityEvidence({ result, checked, ...selection }: EvidenceProps) {
   if (result.holds === null) {
     return <p className="text-14 text-muted">{strings.noProof()}</p>
   }
   if (result.holds) {
     return (
-      <Section title={strings.anOrder()}>
-        <Order ids={result.order} {...choosing} />
+      <Section title={strings.linearization()}>
+        <Linearization ids={result.order} {...selection} />
       </Section>
     )
   }
   const { part, culprit, order, places } = result
   return (
     <>
-      <Section title={strings.part({ part: part.length, count: choosing.calls.size })}>
-        <Last ids={part} atFirst={12}>
-          {(ids) => <CallRows ids={ids} shown={shown} culprit={culprit} {...choosing} />}
-        </Last>
+      <Section title={strings.failingPart({ part: part.length, count: selection.calls.size })}>
+        <ExpandableTail ids={part} initialCount={12}>
+          {(ids) => <CallRows ids={ids} checked={checked} culprit={culprit} {...selection} />}
+        </ExpandableTail>
       </Section>
       <Section title={strings.longestOrder()}>
-        <OrderWithPlaces order={order} places={places} {...choosing} />
+        <PartialLinearization order={order} places={places} {...selection} />
       </Section>
     </>
   )
 }
 
-/** Maelstrom's rule, and the calls that violate it. */
-export function WorkloadEvidence({ result, ...rest }: Omit<WhyProps, 'result'> & { readonly result: WorkloadResult }) {
+/** Shows a Maelstrom workload's rule and the calls that violate it. */
+export function WorkloadEvidence({
+  result,
+  ...rest
+}: Omit<EvidenceProps, 'result'> & { readonly result: WorkloadResult }) {
   return (
     <>
       <p className="mb-6 text-14">{translate(result.rule)}</p>
       {result.operations.length > 0 && (
         <Section title={strings.involved()}>
-          <Last ids={result.operations} atFirst={12}>
+          <ExpandableTail ids={result.operations} initialCount={12}>
             {(ids) => <CallRows ids={ids} {...rest} />}
-          </Last>
+          </ExpandableTail>
         </Section>
       )}
     </>
   )
 }
 
-interface CallRowsProps extends Choosing {
+interface CallRowsProps extends CallSelection {
   readonly ids: readonly string[]
-  readonly shown: Case
+  readonly checked: DisplayedHistory
   readonly culprit?: string
 }
 
-/** Calls that contradict each other, one below the other, each with whose it is and when it was. */
-export const CallRows = ({ ids, shown, culprit, calls, selected, onSelect }: CallRowsProps) => (
+/** Lists calls as selectable rows, each with its process and time span. */
+export const CallRows = ({ ids, checked, culprit, calls, selected, onSelect }: CallRowsProps) => (
   <ol>
     {ids
       .flatMap((id) => calls.get(id) ?? [])
@@ -82,10 +85,10 @@ export const CallRows = ({ ids, shown, culprit, calls, selected, onSelect }: Cal
               {call.does === 'txn' && <span className="font-bold">{call.id}</span>}
               <span className="me-auto font-mono font-semibold">
                 <span aria-hidden={isCulprit}>{text}</span>
-                {isCulprit && <span className="sr-only">{strings.theCulprit({ call: text })}</span>}
+                {isCulprit && <span className="sr-only">{strings.culprit({ call: text })}</span>}
               </span>
               <span className="text-13 text-muted">
-                {strings.byAndWhen({ process: processText(call.process), when: spanText(call, shown) })}
+                {strings.processAndTime({ process: formatProcess(call.process), when: formatCallSpan(call, checked) })}
               </span>
             </button>
           </li>
@@ -94,29 +97,28 @@ export const CallRows = ({ ids, shown, culprit, calls, selected, onSelect }: Cal
   </ol>
 )
 
-export interface Choosing {
+export interface CallSelection {
   readonly calls: ReadonlyMap<string, Call>
   readonly selected: string | undefined
   readonly onSelect: (id: string) => void
 }
 
-/** More are shown when asked for, these many at a time. */
-const more = 60
+const PAGE_SIZE = 60
 
-interface LastProps {
+interface ExpandableTailProps {
   readonly ids: readonly string[]
-  readonly atFirst?: number
+  readonly initialCount?: number
   readonly children: (ids: readonly string[]) => ReactNode
 }
 
-/** The last of many calls, and those before when asked for. */
-function Last({ ids, atFirst = more, children }: LastProps) {
-  const [count, setCount] = useState(atFirst)
+/** Renders the end of a long list of calls, with a button that reveals earlier ones. */
+function ExpandableTail({ ids, initialCount = PAGE_SIZE, children }: ExpandableTailProps) {
+  const [count, setCount] = useState(initialCount)
   const hidden = Math.max(0, ids.length - count)
   return (
     <>
       {hidden > 0 && (
-        <Button variant="link" className="text-14" onClick={() => setCount(count + more)}>
+        <Button variant="link" className="text-14" onClick={() => setCount(count + PAGE_SIZE)}>
           {strings.callsBefore({ count: hidden })}
         </Button>
       )}
@@ -125,11 +127,11 @@ function Last({ ids, atFirst = more, children }: LastProps) {
   )
 }
 
-type OrderProps = Choosing & Pick<LastProps, 'ids' | 'atFirst'>
+type OrderProps = CallSelection & Pick<ExpandableTailProps, 'ids' | 'initialCount'>
 
-/** Calls in the order in which they may have happened. */
-const Order = ({ calls, selected, onSelect, ...all }: OrderProps) => (
-  <Last {...all}>
+/** Lists calls in linearization order. */
+const Linearization = ({ calls, selected, onSelect, ...tailProps }: OrderProps) => (
+  <ExpandableTail {...tailProps}>
     {(ids) => (
       <ol className="flex flex-wrap gap-1">
         {ids
@@ -148,23 +150,23 @@ const Order = ({ calls, selected, onSelect, ...all }: OrderProps) => (
           ))}
       </ol>
     )}
-  </Last>
+  </ExpandableTail>
 )
 
-type Tried = Pick<LinearizabilityViolation, 'order' | 'places'>
+type LongestOrder = Pick<LinearizabilityViolation, 'order' | 'places'>
 
-/** The order, and at each place in it that was tried for the culprit, why it is none. */
-export const OrderWithPlaces = ({ order, places, ...choosing }: Choosing & Tried) => (
+/** Shows the longest valid order, and why the violating call does not fit at each position that was tried. */
+export const PartialLinearization = ({ order, places, ...selection }: CallSelection & LongestOrder) => (
   <ol>
-    {stretchesOf({ order, places }).map(({ ids, why }) => (
+    {splitLinearization({ order, places }).map(({ ids, why }) => (
       <li key={ids.at(-1)}>
-        <Order ids={ids} atFirst={2} {...choosing} />
+        <Linearization ids={ids} initialCount={2} {...selection} />
         {why !== undefined && (
           <p className="my-1.5 flex items-start gap-2 border-s-[3px] border-lost bg-lost-soft px-2 py-1 text-14">
             <span className="mt-0.5 text-lost">
               <Icon name="close" size={14} />
             </span>
-            <span>{ids.length === 0 ? strings.beforeAll({ why: translate(why) }) : sentence(why)}</span>
+            <span>{ids.length === 0 ? strings.beforeAll({ why: translate(why) }) : translateAsSentence(why)}</span>
           </p>
         )}
       </li>
@@ -172,20 +174,19 @@ export const OrderWithPlaces = ({ order, places, ...choosing }: Choosing & Tried
   </ol>
 )
 
-/** Calls of the order up to a place that was tried. */
-interface Stretch {
+interface OrderSegment {
   readonly ids: readonly string[]
   readonly why?: string
 }
 
-/** The order, cut at the places that were tried. */
-export function stretchesOf({ order, places }: Tried): readonly Stretch[] {
-  const stretches: Stretch[] = []
+/** Splits a linearization order at each position that was tried for the violating call. */
+export function splitLinearization({ order, places }: LongestOrder): readonly OrderSegment[] {
+  const segments: OrderSegment[] = []
   let from = 0
   for (const { after, why } of places) {
     const to = after === null ? from : Math.max(from, order.indexOf(after) + 1)
-    stretches.push({ ids: order.slice(from, to), why })
+    segments.push({ ids: order.slice(from, to), why })
     from = to
   }
-  return from < order.length ? [...stretches, { ids: order.slice(from) }] : stretches
+  return from < order.length ? [...segments, { ids: order.slice(from) }] : segments
 }

@@ -6,23 +6,23 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { layOutStatechart } from '../../view-model/scene/statechart/layout.ts'
 import { ChartPicture } from '../statechart/ChartPicture.tsx'
-import { type Choosing, CallRows } from './Why.tsx'
-import type { Case } from './store.ts'
-import { strings } from './texts.ts'
-import { anomalyName, edgeText } from './strings.ts'
+import { type CallSelection, CallRows } from './LinearizabilityEvidence.tsx'
+import type { DisplayedHistory } from './store.ts'
+import { strings } from './strings.ts'
+import { formatAnomalyName, formatDependency } from './format.ts'
 
-interface Chosen extends Choosing {
-  readonly shown: Case
+interface SelectionProps extends CallSelection {
+  readonly checked: DisplayedHistory
 }
 
-/** A history of thousands of transactions may hold as many anomalies: of each kind one is told, and more when asked for. */
-const more = 20
+/** A history can have thousands of anomalies, so each type shows one at first and this many more per click. */
+const PAGE_SIZE = 20
 
-/** What went wrong between transactions, each with its evidence, and what that rules out. */
-export function Anomalies({
+/** Lists the transaction anomalies with their evidence, and the isolation levels that they rule out. */
+export function AnomalyList({
   isolation: { anomalies, rulesOut },
-  ...choosing
-}: Chosen & { isolation: IsolationResult }) {
+  ...selection
+}: SelectionProps & { isolation: IsolationResult }) {
   return (
     <>
       {rulesOut.length > 0 && (
@@ -39,48 +39,48 @@ export function Anomalies({
           </ul>
         </Section>
       )}
-      {groupAnomaliesByType(anomalies).map((alike) => (
-        <Kind key={alike[0] && anomalyName(alike[0])} alike={alike} {...choosing} />
+      {groupAnomaliesByType(anomalies).map((group) => (
+        <AnomalyGroup key={group[0] && formatAnomalyName(group[0])} group={group} {...selection} />
       ))}
     </>
   )
 }
 
-function Kind({ alike, ...choosing }: Chosen & { alike: readonly Anomaly[] }) {
+function AnomalyGroup({ group, ...selection }: SelectionProps & { group: readonly Anomaly[] }) {
   const [count, setCount] = useState(1)
-  const hidden = alike.length - count
+  const hidden = group.length - count
   return (
     <>
-      {alike.slice(0, count).map((anomaly, i) => (
-        // oxlint-disable-next-line react/no-array-index-key -- they never change, and have no names
-        <OneAnomaly key={i} anomaly={anomaly} {...choosing} />
+      {group.slice(0, count).map((anomaly, i) => (
+        // oxlint-disable-next-line react/no-array-index-key -- the list is static and anomalies have no ids
+        <AnomalyDetail key={i} anomaly={anomaly} {...selection} />
       ))}
       {hidden > 0 && (
-        <Button variant="outline" className="-mt-4 mb-8 text-14" onClick={() => setCount(count + more)}>
-          {strings.moreLikeIt({ count: hidden })}
+        <Button variant="outline" className="-mt-4 mb-8 text-14" onClick={() => setCount(count + PAGE_SIZE)}>
+          {strings.moreAnomalies({ count: hidden })}
         </Button>
       )}
     </>
   )
 }
 
-function OneAnomaly({ anomaly, ...choosing }: Chosen & { anomaly: Anomaly }) {
+function AnomalyDetail({ anomaly, ...selection }: SelectionProps & { anomaly: Anomaly }) {
   const { transactions, why, cycle } = anomaly
   return (
     <section className="mb-8">
-      <h3 className="text-18 font-bold">{anomalyName(anomaly)}</h3>
+      <h3 className="text-18 font-bold">{formatAnomalyName(anomaly)}</h3>
       <p className="mt-1 text-14">{translate(why)}</p>
       <div className="mt-3">
-        <CallRows ids={transactions} {...choosing} />
+        <CallRows ids={transactions} {...selection} />
       </div>
       {cycle && (
         <>
-          <Cycle cycle={cycle} />
+          <CycleDiagram cycle={cycle} />
           <ol className="text-14">
             {cycle.map((edge) => (
               <li key={`${edge.from} ${edge.to}`} className="py-1">
                 <span className="font-semibold whitespace-nowrap">
-                  {edge.from} —{edgeText(edge)}→ {edge.to}
+                  {edge.from} —{formatDependency(edge)}→ {edge.to}
                 </span>{' '}
                 <span className="text-muted">{translate(edge.why)}</span>
               </li>
@@ -92,12 +92,11 @@ function OneAnomaly({ anomaly, ...choosing }: Chosen & { anomaly: Anomaly }) {
   )
 }
 
-/** More than this is a tangle: the list below tells the same. */
-const mostNodes = 8
+/** Larger cycles are unreadable as a diagram, so only their edges are listed. */
+const MAX_CYCLE_NODES = 8
 
-/** Transactions, and arrows that say who must come before whom. */
-function Cycle({ cycle }: { cycle: readonly TxnDependency[] }) {
-  const drawing = useMemo(
+function CycleDiagram({ cycle }: { cycle: readonly TxnDependency[] }) {
+  const layout = useMemo(
     () =>
       layOutStatechart({
         states: cycle.map(({ from }) => ({ id: from, name: from, parent: null, children: [] })),
@@ -105,7 +104,7 @@ function Cycle({ cycle }: { cycle: readonly TxnDependency[] }) {
           id,
           from: edge.from,
           to: edge.to,
-          event: edgeText(edge),
+          event: formatDependency(edge),
           guard: null,
           otherwise: false,
         })),
@@ -113,5 +112,5 @@ function Cycle({ cycle }: { cycle: readonly TxnDependency[] }) {
       }),
     [cycle],
   )
-  return cycle.length <= mostNodes && <ChartPicture label={strings.cycle()} drawing={drawing} />
+  return cycle.length <= MAX_CYCLE_NODES && <ChartPicture label={strings.cycle()} drawing={layout} />
 }

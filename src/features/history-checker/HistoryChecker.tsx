@@ -4,29 +4,29 @@ import { Button } from '../../ui/components/Button.tsx'
 import { LongTaskProgress } from '../../ui/components/LongTaskProgress.tsx'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { NoticeBar } from '../../ui/notifications/NoticeBar.tsx'
-import { CaseView } from './CaseView.tsx'
+import { HistoryResult } from './HistoryResult.tsx'
 import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
-import { Histories } from './Histories.tsx'
-import { close, nameOf, useCheck } from './store.ts'
-import { strings } from './texts.ts'
+import { HistoryList } from './HistoryList.tsx'
+import { closeHistories, joinFileNames, useHistoryChecker } from './store.ts'
+import { strings } from './strings.ts'
 
-/** A history file, judged. */
-export function CheckView() {
-  const opened = useCheck((state) => state.opened)
+/** The full-page dialog that shows the check results for history files. */
+export function HistoryChecker() {
+  const opened = useHistoryChecker((state) => state.opened)
   if (!opened) return null
-  const { files, entries, skipped, shown } = opened
-  const entry = shown && entries[shown.index]
+  const { files, entries, skipped, checked } = opened
+  const entry = checked && entries[checked.index]
   return (
     <FullPageDialog
-      label={strings.checkOf({ file: nameOf(files) })}
-      title={nameOf(files)}
-      subtitle={shown ? sizeText(shown.history) : ''}
-      onClose={close}
+      label={strings.checkOf({ file: joinFileNames(files) })}
+      title={joinFileNames(files)}
+      subtitle={checked ? formatHistorySize(checked.history) : ''}
+      onClose={closeHistories}
       actions={
         <>
           <FilePickerButton className="text-14 max-tablet:hidden">{strings.anotherFile()}</FilePickerButton>
-          <Button variant="filled" className="text-14" aria-keyshortcuts="Escape" onClick={close}>
-            {strings.backToTheRun()}
+          <Button variant="filled" className="text-14" aria-keyshortcuts="Escape" onClick={closeHistories}>
+            {strings.backToRun()}
           </Button>
         </>
       }
@@ -44,10 +44,15 @@ export function CheckView() {
         </details>
       )}
       <div className="flex flex-1 flex-col max-laptop:flex-none laptop:min-h-0 laptop:flex-row">
-        {entries.length > 1 && <Histories opened={opened} />}
+        {entries.length > 1 && <HistoryList opened={opened} />}
         <div className="flex min-w-0 flex-1 flex-col laptop:min-h-0">
           {entry && (
-            <CaseView key={shown.turn} shown={shown} entry={entry} isOneOfMany={entries.length + skipped.length > 1} />
+            <HistoryResult
+              key={checked.requestId}
+              checked={checked}
+              entry={entry}
+              showId={entries.length + skipped.length > 1}
+            />
           )}
         </div>
       </div>
@@ -57,7 +62,7 @@ export function CheckView() {
   )
 }
 
-function sizeText({ calls }: History): string {
+function formatHistorySize({ calls }: History): string {
   const processes = new Set(calls.map((call) => call.process)).size
   const count = calls.length
   return processes === 1 ? strings.callsOfOneProcess({ count }) : strings.callsOfProcesses({ count, processes })

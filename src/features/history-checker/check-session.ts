@@ -1,0 +1,162 @@
+import type { Call, InitialValue, ModelName } from '../../core/checkers/history.ts'
+import { checkHistory, type HistoryCheckResult } from '../../core/checkers/check-history.ts'
+import { toDisplayCall } from '../../core/checkers/history-labels.ts'
+import type { HistoryAssumptions } from '../../core/history-formats/build-history.ts'
+import type { SkippedLines } from '../../core/history-formats/jepsen-event.ts'
+import {
+  readHistoryFiles,
+  readHistoryAt,
+  type TextFile,
+  type SkippedFile,
+} from '../../core/history-formats/read-history.ts'
+import type { ImportedHistory } from '../../core/history-formats/raw-history.ts'
+
+/** Overrides for the model and initial value that a history file specifies. */
+export interface CheckOverrides {
+  readonly model?: ModelName
+  readonly initial?: InitialValue
+}
+
+/** Metadata of one history in a file, available before it is checked. */
+export interface HistoryEntry {
+  readonly id: string
+  readonly model: ModelName
+  readonly initial: InitialValue
+  /** Which of `model` and `initial` were guessed because the file does not specify them. */
+  readonly assumed: HistoryAssumptions
+  readonly calls: number
+  readonly skippedLines?: SkippedLines
+  /** The verdict that the file declares for this history. */
+  readonly expected?: 'ok' | 'illegal' | 'unknown'
+}
+
+/** The lines of a history file around a call's invocation and response. */
+export interface HistoryFileExcerpt {
+  /** The line numbers of the invocation and the response. */
+  readonly marked: readonly (number | undefined)[]
+  readonly lines: readonly { readonly number: number; readonly text: string }[]
+}
+
+/** The short check result shown in a list of histories. */
+export type HistoryVerdict = Pick<HistoryCheckResult, 'holds' | 'why'>
+
+/** How long to work before reporting progress or returning partial results. */
+const TIME_SLICE_MS = 40
+/** Calls are sent to the page in chunks, because one large message would briefly block the main thread. */
+const CALLS_PER_CHUNK = 4000
+
+/** Parses and checks history files. Runs in a Web Worker to keep the page responsive. */
+export class HistoryCheckSession {
+  private files: readonly TextFile[] = []
+  private histories: readonly ImportedHistory[] = []
+  /** The lines of each file, split on first use. */
+  private readonly lines: string[][] = []
+  /** Cached results of checks without overrides, by history index. */
+  private readonly results: HistoryCheckResult[] = []
+  private currentCalls: readonly Call[] = []
+  private skippedFiles: readonly SkippedFile[] = []
+
+  /** Parses the files and lists their histories. Throws `HistoryError` for invalid input. */
+  read(files: readonly TextFile[]): readonly HistoryEntry[] {
+    this.files = files
+    const { histories, skipped } = readHistoryFiles(files)
+    this.histories = histories
+    this.skippedFiles = skipped
+    return this.histories.map(({ id, history, assumed, expected, leftOut: skippedLines }) => ({
+      id,
+      model: history.model,
+      initial: history.initial,
+      assumed,
+      calls: history.calls.length,
+      ...(expected && { expected }),
+      ...(skippedLines && { skippedLines }),
+    }))
+  }
+
+  /** The files that `read` could not read. */
+  skipped(): readonly SkippedFile[] {
+    return this.skippedFiles
+  }
+
+  /** Checks one history; fetch its calls with `calls`. Throws `HistoryError` if the overrides do not fit it. */
+  check(index: number, overrides: CheckOverrides, reportProgress?: (fraction: number) => void) {
+    const { history, result, notes } = this.runCheck(index, overrides, reportProgress)
+    const { calls, ...rest } = history
+    this.currentCalls = calls
+    const sinceLine = 'culprit' in result ? this.excerpt(index, result.culprit)?.marked[1] : undefined
+    return { history: rest, result, notes, ...(sinceLine !== undefined && { sinceLine }) }
+  }
+
+  /** Returns the next calls of the history that was checked last, formatted for display. Empty after the last call. */
+  calls(from: number): readonly Call[] {
+    return this.currentCalls.slice(from, from + CALLS_PER_CHUNK).map(toDisplayCall)
+  }
+
+  /** Checks histories without overrides, starting at index `from`, until the time slice ends. */
+  verdicts(from: number): readonly HistoryVerdict[] {
+    const verdicts: HistoryVerdict[] = []
+    const startedAt = performance.now()
+    for (let index = from; index < this.histories.length; index++) {
+      const { holds, why } = this.runCheck(index, {}).result
+      verdicts.push({ holds, why })
+      if (performance.now() - startedAt > TIME_SLICE_MS) break
+    }
+    return verdicts
+  }
+
+  /** Returns the source lines of a call, or `undefined` if the file does not have one line per event. */
+  excerpt(index: number, call: string): HistoryFileExcerpt | undefined {
+    const { lines: callLines, file = 0 } = this.getHistory(index)
+    const marked = callLines?.get(call)
+    if (!marked) return undefined
+    this.lines[file] ??= (this.files[file]?.text ?? '').replace(/\n$/, '').split('\n')
+    return { marked, lines: getLinesWithContext(this.lines[file], marked) }
+  }
+
+  private runCheck(index: number, overrides: CheckOverrides, reportProgress?: (fraction: number) => void) {
+    const imported = this.getHistory(index)
+    const { assumed } = imported
+    const usesDefaults = overrides.model === undefined && overrides.initial === undefined
+    const cached = usesDefaults ? this.results[index] : undefined
+    // Reparse only this history, because the new model may not support the operations of the others.
+    const { history, notes = [] } = usesDefaults ? imported : (readHistoryAt(this.files, index, overrides) ?? imported)
+    let reportedAt = performance.now()
+    const result =
+      cached ??
+      checkHistory(history, {
+        isInitialAssumed: overrides.initial === undefined && assumed.initial === true,
+        isModelAssumed: overrides.model === undefined && assumed.model !== undefined,
+        onProgress(fraction) {
+          if (performance.now() - reportedAt < TIME_SLICE_MS) return
+          reportedAt = performance.now()
+          reportProgress?.(fraction)
+        },
+      })
+    if (usesDefaults) this.results[index] = result
+    return { history, result, notes }
+  }
+
+  private getHistory(index: number): ImportedHistory {
+    const imported = this.histories[index]
+    if (!imported) throw new RangeError(`There is no history ${index}.`)
+    return imported
+  }
+}
+
+/** Longer lines are truncated, since one line may hold a whole history. */
+const MAX_LINE_LENGTH = 400
+
+/** Returns the given lines (1-based) with one line of context on each side, in file order. */
+export function getLinesWithContext(
+  lines: readonly string[],
+  numbers: HistoryFileExcerpt['marked'],
+): HistoryFileExcerpt['lines'] {
+  const wanted = new Set(numbers.flatMap((number) => (number === undefined ? [] : [number - 1, number, number + 1])))
+  return [...wanted]
+    .toSorted((a, b) => a - b)
+    .flatMap((number) => {
+      const line = lines[number - 1]?.trimEnd()
+      if (line === undefined) return []
+      return [{ number, text: line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)} …` : line }]
+    })
+}
