@@ -6,7 +6,7 @@ import { MAX_CONVENIENT_LINK_LENGTH } from '../runtime/share-link/share-run.ts'
 import { toStandaloneScenario } from '../core/engine/parse-scenario.ts'
 import { toPortableRun } from '../runtime/player/stops.ts'
 import { openPart } from '../features/lecture/open-part.ts'
-import { change } from '../features/inspector/settings/change.ts'
+import { changeSetting } from '../features/inspector/settings/change-setting.ts'
 import { packWork } from '../features/saved-work/pack.ts'
 import { openText, openWork } from '../features/saved-work/unpack.ts'
 import { linkTo } from '../features/share/linkTo.ts'
@@ -82,7 +82,7 @@ const doings: Readonly<Record<string, (work: Workspace, ms: number) => void>> = 
   'another act right there': ({ player }) => player.intervene({ do: 'heal' }),
   'a setting from the start on': ({ player }) => {
     player.seekToStart()
-    change(player, { do: 'set', knob: 'detectMs', value: 700 })
+    changeSetting(player, { do: 'set', knob: 'detectMs', value: 700 })
   },
   'a line of the script is deleted': ({ player }) => player.editScript(player.run().plan.script.slice(1)),
   'undo and redo': ({ player }) => {

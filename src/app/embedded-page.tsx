@@ -23,7 +23,7 @@ import { useTheme } from '../ui/state/theme.ts'
 import { tickWhilePlaying } from '../ui/state/playback-clock.ts'
 import { PlaybackBar } from '../ui/timeline/transport/PlaybackBar.tsx'
 import { WorkspaceContext } from '../ui/state/usePlayer.ts'
-import { VerdictLine } from '../features/inspector/verdicts/VerdictLine.tsx'
+import { VerdictBar } from '../features/inspector/verdicts/VerdictBar.tsx'
 import { strings as saysPage } from '../ui/strings.ts'
 import '../features/share/embed/embed.css'
 import { RunControls } from '../features/runs/compare/RunControls.tsx'
@@ -88,9 +88,9 @@ function Embedded({ first, asked }: { first: Workspace; asked: Asked }) {
             <NoticeBar />
           </div>
           <div className="page-verdicts">
-            <VerdictLine>
+            <VerdictBar>
               <OpenInFull />
-            </VerdictLine>
+            </VerdictBar>
           </div>
           <div className="page-below">
             <ErrorBoundary view="CaptionBand" className="page-caption">

@@ -5,52 +5,57 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { groupsOf, type Group } from './groups.ts'
-import { ledgerAt } from './settled.ts'
+import { groupRequests, type RequestGroup } from './request-groups.ts'
+import { getVisibleOperationRows } from './visible-rows.ts'
 import { strings } from './strings.ts'
 
-const MOST = 6
+const MAX_GROUPS = 6
 
-/** What the clients were told, and what has become of it: one row for all that have the same end. */
+/** Lists the responses that clients received. Requests with the same outcome share a row. */
 export function ClientResults() {
-  const [isWhole, setWhole] = useState(false)
-  const { groups, total, clients } = usePlayerSelector((player) => toldAt(player, isWhole ? Infinity : MOST))
-  const [one, ...others] = clients
-  if (one === undefined) return null
-  const title = others.length === 0 ? strings.oneTold({ client: one }) : strings.clientsTold()
+  const [isExpanded, setExpanded] = useState(false)
+  const { groups, total, clients } = usePlayerSelector((player) =>
+    getVisibleGroups(player, isExpanded ? Infinity : MAX_GROUPS),
+  )
+  const [firstClient, ...others] = clients
+  if (firstClient === undefined) return null
+  const title = others.length === 0 ? strings.responsesOfClient({ client: firstClient }) : strings.clientResponses()
   return (
     <Section title={title}>
       <ul aria-label={title}>
         {groups.map((group) => (
-          <Row key={group.id} group={group} isNamed={others.length > 0} />
+          <Row key={group.id} group={group} showsClient={others.length > 0} />
         ))}
       </ul>
-      {(isWhole || groups.length < total) && (
-        <Button variant="link" className="text-14" onClick={() => setWhole(!isWhole)}>
-          {isWhole ? strings.showLast() : strings.showAll({ count: total })}
+      {(isExpanded || groups.length < total) && (
+        <Button variant="link" className="text-14" onClick={() => setExpanded(!isExpanded)}>
+          {isExpanded ? strings.showFewer() : strings.showAll({ count: total })}
         </Button>
       )}
     </Section>
   )
 }
 
-/** The last ones, and before them those whose promise is in danger. */
-function toldAt(player: Player, most: number) {
-  const all = groupsOf(ledgerAt(player))
-  const clients = [...new Set(all.map(({ who }) => who))]
-  const grave = all.filter(({ fate }) => fate !== undefined).slice(-most)
-  const rest = most - grave.length
-  const recent = new Set([...grave, ...(rest > 0 ? all.filter((group) => !grave.includes(group)).slice(-rest) : [])])
+/** Returns up to `max` of the latest groups, giving priority to those with at-risk or lost writes. */
+function getVisibleGroups(player: Player, max: number) {
+  const all = groupRequests(getVisibleOperationRows(player))
+  const clients = [...new Set(all.map(({ clientName }) => clientName))]
+  const flagged = all.filter(({ risk }) => risk !== undefined).slice(-max)
+  const rest = max - flagged.length
+  const recent = new Set([
+    ...flagged,
+    ...(rest > 0 ? all.filter((group) => !flagged.includes(group)).slice(-rest) : []),
+  ])
   return { groups: all.filter((group) => recent.has(group)), total: all.length, clients }
 }
 
-const counts = {
+const countLabels = {
   write: strings.writes,
   read: strings.reads,
   request: strings.requests,
   transaction: strings.transactions,
 } as const
-const signs: Readonly<Record<Group['told'], string>> = {
+const outcomeSymbols: Readonly<Record<RequestGroup['outcome'], string>> = {
   waiting: '… ',
   acknowledged: '✓ ',
   answered: '→ ',
@@ -58,16 +63,16 @@ const signs: Readonly<Record<Group['told'], string>> = {
   unknown: '? ',
 }
 
-function Row({ group, isNamed }: { group: Group; isNamed: boolean }) {
-  const { who, what, kind, told, fate, words, where, rows } = group
+function Row({ group, showsClient }: { group: RequestGroup; showsClient: boolean }) {
+  const { clientName, summary, kind, outcome, risk, outcomeText, detail, rows } = group
   const select = useUi((ui) => ui.select)
-  const chosen = useUi(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
-  const isSelected = rows.some(({ op }) => op === chosen)
-  const count = counts[kind]({ count: rows.length })
-  const tone = fate ? 'text-lost' : told === 'acknowledged' ? 'text-committed' : 'text-ink'
+  const selectedId = useUi(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
+  const isSelected = rows.some(({ op }) => op === selectedId)
+  const count = countLabels[kind]({ count: rows.length })
+  const tone = risk ? 'text-lost' : outcome === 'acknowledged' ? 'text-committed' : 'text-ink'
   return (
     <li
-      className={`border-t border-line ${fate ? 'rounded-card border-transparent bg-lost-soft' : ''} ${isSelected ? 'outline-2 -outline-offset-2 outline-ink' : ''}`}
+      className={`border-t border-line ${risk ? 'rounded-card border-transparent bg-lost-soft' : ''} ${isSelected ? 'outline-2 -outline-offset-2 outline-ink' : ''}`}
     >
       <button
         type="button"
@@ -76,54 +81,54 @@ function Row({ group, isNamed }: { group: Group; isNamed: boolean }) {
         className="flex min-h-11 w-full items-start justify-between gap-3 px-3 py-2 text-start outline-offset-[-3px]"
       >
         <span className="min-w-0">
-          <span className="block font-mono font-semibold break-words">{what}</span>
+          <span className="block font-mono font-semibold break-words">{summary}</span>
           <span className="block text-14 text-muted">
-            {isNamed ? strings.whose({ client: who, what: count }) : count}
+            {showsClient ? strings.clientAndCount({ client: clientName, what: count }) : count}
           </span>
         </span>
         <span className="max-w-[55%] shrink-0">
           <span className={`block font-bold ${tone}`}>
-            {fate === undefined && <span aria-hidden="true">{signs[told]}</span>}
-            {words}
+            {risk === undefined && <span aria-hidden="true">{outcomeSymbols[outcome]}</span>}
+            {outcomeText}
           </span>
-          {where && <span className="block text-14 text-muted">{where}</span>}
+          {detail && <span className="block text-14 text-muted">{detail}</span>}
         </span>
       </button>
-      {isSelected && <Each rows={rows} chosen={chosen} />}
+      {isSelected && <GroupDetails rows={rows} selectedId={selectedId} />}
     </li>
   )
 }
 
-/** Every single one of a selected group, and when each that is lost was let go of. */
-function Each({ rows, chosen }: { rows: Group['rows']; chosen: string | undefined }) {
+/** Lists the requests of the selected group, with a link to the time at which the selected write was lost. */
+function GroupDetails({ rows, selectedId }: { rows: RequestGroup['rows']; selectedId: string | undefined }) {
   const player = usePlayer()
   const select = useUi((ui) => ui.select)
-  const one = rows.find(({ op }) => op === chosen)
-  const time = one?.lostAt === undefined ? undefined : formatTime(one.lostAt, player.run().plan)
+  const selected = rows.find(({ op }) => op === selectedId)
+  const time = selected?.lostAt === undefined ? undefined : formatTime(selected.lostAt, player.run().plan)
   return (
     <div className="px-3 pb-2">
       {rows.length > 1 && (
-        <ul aria-label={strings.each()} className="flex max-h-40 flex-wrap gap-1 overflow-y-auto">
-          {rows.map(({ op, request: what }) => (
+        <ul aria-label={strings.groupRequests()} className="flex max-h-40 flex-wrap gap-1 overflow-y-auto">
+          {rows.map(({ op, request }) => (
             <li key={op}>
               <button
                 type="button"
-                aria-pressed={op === chosen}
+                aria-pressed={op === selectedId}
                 onClick={() => select({ kind: 'op', id: op })}
                 className="min-h-8 rounded-cell pointer-coarse:min-h-11 pointer-coarse:min-w-11 border border-border bg-bg px-1.5 font-mono text-14 aria-pressed:bg-ink aria-pressed:text-bg"
               >
-                {what}
+                {request}
               </button>
             </li>
           ))}
         </ul>
       )}
-      {one?.lostAt !== undefined && time !== undefined && (
+      {selected?.lostAt !== undefined && time !== undefined && (
         <Button
           variant="link"
           className="text-14"
-          aria-label={strings.showLoss({ write: one.request, time })}
-          onClick={() => player.seek(one.lostAt ?? 0)}
+          aria-label={strings.showLoss({ write: selected.request, time })}
+          onClick={() => player.seek(selected.lostAt ?? 0)}
         >
           {strings.lostAt({ time })}
         </Button>

@@ -14,23 +14,19 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 
-/** What is promised here, and whether it was kept up to now. */
+/** Lists the guarantees checked in this run and their status at the playhead. */
 export function Guarantees() {
-  const {
-    primary: first,
-    rest,
-    hasStarted: isBegun,
-    showsStatus: isJudged,
-    hasEnded: isOver,
-  } = usePlayerSelector(getGuaranteeList)
-  if (first.length + rest.length === 0) return null
+  const { primary, rest, hasStarted, showsStatus, hasEnded } = usePlayerSelector(getGuaranteeList)
+  if (primary.length + rest.length === 0) return null
   return (
-    <Section title={isJudged || first.length === 0 ? strings.promises() : strings.atStake({ count: first.length })}>
-      <List pledges={first} isJudged={isJudged} isOver={isOver} />
-      {!isBegun && <p className="border-t border-line pt-4 text-muted">{strings.begin()}</p>}
-      {isJudged && rest.length > 0 && (
-        <Collapsible id="promises" title={strings.morePromises({ count: rest.length })}>
-          <List pledges={rest} isJudged isOver={isOver} />
+    <Section
+      title={showsStatus || primary.length === 0 ? strings.guarantees() : strings.atStake({ count: primary.length })}
+    >
+      <GuaranteeList guarantees={primary} showsStatus={showsStatus} isOver={hasEnded} />
+      {!hasStarted && <p className="border-t border-line pt-4 text-muted">{strings.startHint()}</p>}
+      {showsStatus && rest.length > 0 && (
+        <Collapsible id="promises" title={strings.moreGuarantees({ count: rest.length })}>
+          <GuaranteeList guarantees={rest} showsStatus isOver={hasEnded} />
         </Collapsible>
       )}
     </Section>
@@ -38,19 +34,19 @@ export function Guarantees() {
 }
 
 interface ListProps {
-  readonly pledges: readonly GuaranteeStatus[]
-  readonly isJudged: boolean
+  readonly guarantees: readonly GuaranteeStatus[]
+  readonly showsStatus: boolean
   readonly isOver: boolean
 }
 
-function List({ pledges, isJudged, isOver }: ListProps) {
+function GuaranteeList({ guarantees, showsStatus, isOver }: ListProps) {
   const player = usePlayer()
   const [open, setOpen] = useState<string>()
   return (
     <ul>
-      {pledges.map((pledge) => {
-        const { check, title, why, needsExplanation: isExplained } = pledge
-        const isOpen = open === check && isJudged
+      {guarantees.map((guarantee) => {
+        const { check, title, why, needsExplanation } = guarantee
+        const isOpen = open === check && showsStatus
         return (
           <li key={check} className="border-t border-line">
             <button
@@ -58,17 +54,17 @@ function List({ pledges, isJudged, isOver }: ListProps) {
               aria-expanded={isOpen}
               onClick={() => {
                 setOpen(isOpen ? undefined : check)
-                if (pledge.status === 'broken' && !isOpen) showEvidence(player, pledge)
+                if (guarantee.status === 'broken' && !isOpen) showEvidence(player, guarantee)
               }}
               className="flex min-h-11 w-full items-baseline justify-between gap-4 py-2 text-start outline-offset-[-3px]"
             >
               <span className="font-semibold">{title}</span>
-              {isJudged && <Standing pledge={pledge} isOver={isOver} />}
+              {showsStatus && <StatusLabel guarantee={guarantee} isOver={isOver} />}
             </button>
             {isOpen ? (
-              <Shown pledge={pledge} />
+              <GuaranteeDetails guarantee={guarantee} />
             ) : (
-              isJudged && isExplained && <p className="pb-3 text-14 text-muted">{why}</p>
+              showsStatus && needsExplanation && <p className="pb-3 text-14 text-muted">{why}</p>
             )}
           </li>
         )
@@ -77,82 +73,81 @@ function List({ pledges, isJudged, isOver }: ListProps) {
   )
 }
 
-function Standing({ pledge, isOver }: { pledge: GuaranteeStatus; isOver: boolean }) {
+function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver: boolean }) {
   const { plan } = usePlayer().run()
-  const look = 'shrink-0 text-end text-14'
-  switch (pledge.status) {
+  const baseClass = 'shrink-0 text-end text-14'
+  switch (guarantee.status) {
     case 'broken':
       return (
-        <span className={`${look} font-bold text-lost`}>
+        <span className={`${baseClass} font-bold text-lost`}>
           <span aria-hidden="true">✕ </span>
-          {strings.brokenAt({ time: formatViolationTime(pledge, plan) })}
+          {strings.violatedAt({ time: formatViolationTime(guarantee, plan) })}
         </span>
       )
     case 'holding':
       return (
-        <span className={`${look} font-bold text-committed`}>
+        <span className={`${baseClass} font-bold text-committed`}>
           <span aria-hidden="true">✓ </span>
-          {isOver ? strings.kept() : strings.soFar()}
+          {isOver ? strings.holds() : strings.soFar()}
         </span>
       )
     case 'undecided':
-      return <span className={`${look} text-muted`}>{isOver ? strings.neverDecided() : strings.undecided()}</span>
+      return <span className={`${baseClass} text-muted`}>{isOver ? strings.neverDecided() : strings.undecided()}</span>
     case 'untested':
-      return <span className={`${look} text-muted`}>{strings.notJudged()}</span>
+      return <span className={`${baseClass} text-muted`}>{strings.vacuous()}</span>
   }
 }
 
-const OrderWithPlaces = lazyComponent(async () => {
+const PartialLinearization = lazyComponent(async () => {
   const { PartialLinearization: Part } = await import('../../history-checker/LinearizabilityEvidence.tsx')
   return { Part }
 }, 'Part')
 
-/** More than these are not read. */
-const MOST = 8
+const MAX_OPERATIONS = 8
 
-/** Why a promise stands as it does, and everything that shows it, to be looked at. */
-function Shown({ pledge }: { pledge: GuaranteeStatus }) {
+/** Explains a guarantee's status and links to the operations and nodes that are the evidence. */
+function GuaranteeDetails({ guarantee }: { guarantee: GuaranteeStatus }) {
   const player = usePlayer()
   const { plan } = player.run()
   const selection = useUi((ui) => ui.selection)
-  const { check, status: stands, why, evidence } = pledge
+  const { check, status, why, evidence } = guarantee
   const { operations = [], nodes = [] } = evidence
   const records = player.world().operations.filter(({ op }) => operations.includes(op.id))
   return (
     <div className="pb-3 text-14">
       <p>{why}</p>
       {records.length + nodes.length > 0 && (
-        <ul aria-label={strings.whatShowsIt()} className="mt-2 flex flex-wrap gap-2">
-          {records.slice(0, MOST).map((record) => (
-            <Evidence
+        <ul aria-label={strings.evidence()} className="mt-2 flex flex-wrap gap-2">
+          {records.slice(0, MAX_OPERATIONS).map((record) => (
+            <EvidenceButton
               key={record.op.id}
               isPressed={selection?.kind === 'op' && selection.id === record.op.id}
-              onPick={() => showOperation(player, record)}
+              onClick={() => showOperation(player, record)}
             >
               {getNodeName(plan, record.client)}: {formatRequest(record.op, plan)}
-            </Evidence>
+            </EvidenceButton>
           ))}
           {nodes.map((id) => (
-            <Evidence key={id} onPick={() => inspectNode(id)}>
+            <EvidenceButton key={id} onClick={() => inspectNode(id)}>
               {getNodeName(plan, id)}
-            </Evidence>
+            </EvidenceButton>
           ))}
         </ul>
       )}
-      {stands === 'broken' && check === 'linearizable' && <NoOrder />}
+      {status === 'broken' && check === 'linearizable' && <LinearizabilityFailure />}
     </div>
   )
 }
 
-function Evidence(props: { isPressed?: boolean; onPick: () => void; children: ReactNode }) {
-  const { isPressed, onPick, children } = props
+function EvidenceButton(props: { isPressed?: boolean; onClick: () => void; children: ReactNode }) {
+  const { isPressed, onClick, children } = props
   return (
     <li>
       <Button
         variant="outline"
         className="bg-bg text-14 aria-pressed:border-ink aria-pressed:outline-2 aria-pressed:outline-ink"
         aria-pressed={isPressed}
-        onClick={onPick}
+        onClick={onClick}
       >
         {children}
       </Button>
@@ -160,24 +155,24 @@ function Evidence(props: { isPressed?: boolean; onPick: () => void; children: Re
   )
 }
 
-/** The longest order that the calls have, and why the one that is left over fits nowhere in it. */
-function NoOrder() {
-  const found = usePlayerSelector(noOrderAt)
+/** Shows the longest valid order of operations, and why the offending operation fits nowhere in it. */
+function LinearizabilityFailure() {
+  const failure = usePlayerSelector(getLinearizabilityFailure)
   const select = useUi((ui) => ui.select)
   const selected = useUi(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
-  const culprit = found?.calls.find(({ id }) => id === found.culprit)
-  if (!found || !culprit) return null
-  const { order, places } = found
-  const calls = new Map(found.calls.map((call) => [call.id, call]))
+  const culprit = failure?.calls.find(({ id }) => id === failure.culprit)
+  if (!failure || !culprit) return null
+  const { order, places } = failure
+  const calls = new Map(failure.calls.map((call) => [call.id, call]))
   return (
     <>
       <p className="my-2 font-semibold">{strings.longestOrder({ call: formatHistoryOp(culprit) })}</p>
-      <OrderWithPlaces {...{ order, places, calls, selected }} onSelect={(id) => select({ kind: 'op', id })} />
+      <PartialLinearization {...{ order, places, calls, selected }} onSelect={(id) => select({ kind: 'op', id })} />
     </>
   )
 }
 
-function noOrderAt(player: Player) {
+function getLinearizabilityFailure(player: Player) {
   const run = player.run()
   const { history, result } = linearizationAt(run, player.getState().moment)
   if (result.holds !== false) return undefined

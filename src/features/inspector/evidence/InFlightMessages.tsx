@@ -11,48 +11,51 @@ import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
 
-const MOST = 40
+const MAX_MESSAGES = 40
 
-/** Every message on its way, counted by kind, to be acted upon without aiming at it. */
+/** Lists the in-flight messages by label, so that users can act on one without clicking a moving target. */
 export function InFlightMessages() {
-  const { kinds, more } = usePlayerSelector(flightsAt)
-  if (kinds.length === 0) return <p className="text-14 text-muted">{strings.nothingFlies()}</p>
+  const { groups, hiddenCount } = usePlayerSelector(getMessageGroups)
+  if (groups.length === 0) return <p className="text-14 text-muted">{strings.noneInFlight()}</p>
   return (
     <>
       <ul>
-        {kinds.map(({ pill, flights }) => (
-          <li key={pill} className="border-b border-line py-1">
+        {groups.map(({ label, messages }) => (
+          <li key={label} className="border-b border-line py-1">
             <p className="flex justify-between gap-3 font-semibold">
-              {pill}
-              {flights.length > 1 && <span className="text-muted">× {flights.length}</span>}
+              {label}
+              {messages.length > 1 && <span className="text-muted">× {messages.length}</span>}
             </p>
             <ul>
-              {flights.map((flight) => (
-                <OneFlight key={Object.values(flight.birth).join('/')} {...flight} />
+              {messages.map((message) => (
+                <MessageRow key={Object.values(message.messageId).join('/')} {...message} />
               ))}
             </ul>
           </li>
         ))}
       </ul>
-      {more > 0 && <p className="mt-2 text-14 text-muted">{strings.andMore({ count: more })}</p>}
+      {hiddenCount > 0 && <p className="mt-2 text-14 text-muted">{strings.andMore({ count: hiddenCount })}</p>}
     </>
   )
 }
 
-type Shown = ReturnType<typeof viewOf>
+type MessageModel = ReturnType<typeof toMessageModel>
 
-function OneFlight({ birth, when, pill }: Shown) {
+function MessageRow({ messageId, status, label }: MessageModel) {
   const player = usePlayer()
   const openMenu = useUi((ui) => ui.openMenu)
   const { plan } = player.run()
-  const way = `${getNodeName(plan, birth.from)} → ${getNodeName(plan, birth.to)}`
-  const message = `${pill}, ${way}`
+  const route = `${getNodeName(plan, messageId.from)} → ${getNodeName(plan, messageId.to)}`
+  const message = `${label}, ${route}`
   return (
     <li className="flex items-center text-14">
       <span className="min-w-0 flex-1">
-        {way} <span className="text-muted">{when}</span>
+        {route} <span className="text-muted">{status}</span>
       </span>
-      <Button aria-label={strings.dropMessage({ message })} onClick={() => intervene(player, buildMessageDrop(birth))}>
+      <Button
+        aria-label={strings.dropMessage({ message })}
+        onClick={() => intervene(player, buildMessageDrop(messageId))}
+      >
         {strings.drop()}
       </Button>
       <Button
@@ -60,7 +63,7 @@ function OneFlight({ birth, when, pill }: Shown) {
         aria-haspopup="menu"
         onClick={(event) => {
           const { left, bottom } = event.currentTarget.getBoundingClientRect()
-          openMenu({ kind: 'message', messageId: birth }, { x: left, y: bottom })
+          openMenu({ kind: 'message', messageId }, { x: left, y: bottom })
         }}
       >
         <Icon name="more" />
@@ -69,28 +72,28 @@ function OneFlight({ birth, when, pill }: Shown) {
   )
 }
 
-function flightsAt(player: Player) {
+function getMessageGroups(player: Player) {
   const { at } = player.getState()
   const { plan } = player.run()
-  const { inFlight: flights } = player.world()
-  const kinds = new Map<string, Shown[]>()
-  for (const flight of flights.slice(0, MOST)) {
-    const pill = formatMessageLabel(plan.protocol, flight.message, (id) => getNodeName(plan, id))
-    kinds.set(pill, [...(kinds.get(pill) ?? []), viewOf(flight, at, pill)])
+  const { inFlight } = player.world()
+  const groups = new Map<string, MessageModel[]>()
+  for (const item of inFlight.slice(0, MAX_MESSAGES)) {
+    const label = formatMessageLabel(plan.protocol, item.message, (id) => getNodeName(plan, id))
+    groups.set(label, [...(groups.get(label) ?? []), toMessageModel(item, at, label)])
   }
   return {
-    kinds: [...kinds].map(([pill, of]) => ({ pill, flights: of })),
-    more: Math.max(0, flights.length - MOST),
+    groups: [...groups].map(([label, messages]) => ({ label, messages })),
+    hiddenCount: Math.max(0, inFlight.length - MAX_MESSAGES),
   }
 }
 
-function viewOf(flight: InFlightMessage, at: number, pill: string) {
-  return { birth: flight.messageId, pill, when: whenText(flight, at) }
+function toMessageModel(message: InFlightMessage, at: number, label: string) {
+  return { messageId: message.messageId, label, status: describeStatus(message, at) }
 }
 
-function whenText({ heldAt, isBlocked, arrivesAt }: InFlightMessage, at: number): string {
+function describeStatus({ heldAt, isBlocked, arrivesAt }: InFlightMessage, at: number): string {
   if (isBlocked) return strings.blocked()
   if (heldAt !== undefined) return strings.held()
-  const left = Math.max(0, microsToMs(arrivesAt - at))
-  return strings.dueIn({ ms: left.toFixed(left < 10 ? 1 : 0) })
+  const remainingMs = Math.max(0, microsToMs(arrivesAt - at))
+  return strings.dueIn({ ms: remainingMs.toFixed(remainingMs < 10 ? 1 : 0) })
 }

@@ -7,20 +7,20 @@ import { Section } from '../../../ui/components/Section.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
-import { beliefsOf } from './beliefs.ts'
-import { summaryOf, type NodeSummary, holdingsOf, type StateRow } from './node.ts'
+import { getNodeBeliefs } from './beliefs.ts'
+import { getNodeSummary, type NodeSummary, describeNodeContents, type StateRow } from './node-summary.ts'
 import { NodeChart, NodeTimers } from '../../statechart/NodeChart.tsx'
 import { strings } from './strings.ts'
 import { buildNodeModels } from '../../../view-model/scene/node-model.ts'
 
-/** The selected node: what it is, how it got there, what it remembers, and how to break it. */
+/** The inspector tab for the selected node: its state, its statechart and buttons that inject faults. */
 export function NodeDetails() {
   const player = usePlayer()
   const select = useUi((ui) => ui.select)
   const selected = useUi(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
   const { nodes, summary } = usePlayerSelector(() => ({
-    nodes: player.world().nodes.map(({ state: now }) => ({ id: now.id, name: getNodeName(player.run().plan, now.id) })),
-    summary: selected === undefined ? undefined : summaryOf(player, selected),
+    nodes: player.world().nodes.map(({ state }) => ({ id: state.id, name: getNodeName(player.run().plan, state.id) })),
+    summary: selected === undefined ? undefined : getNodeSummary(player, selected),
   }))
   return (
     <>
@@ -37,17 +37,17 @@ export function NodeDetails() {
           </Button>
         ))}
       </fieldset>
-      {summary ? <One summary={summary} /> : <p className="mb-6 text-muted">{strings.choose()}</p>}
+      {summary ? <SelectedNode summary={summary} /> : <p className="mb-6 text-muted">{strings.choose()}</p>}
       <Collapsible id="everyNode" title={strings.everyNode()}>
-        <EveryNode />
+        <NodeList />
       </Collapsible>
     </>
   )
 }
 
-function One({ summary }: { summary: NodeSummary }) {
-  const { id, name, label, up, clock, troubles, rows, isProgram } = summary
-  const beliefs = usePlayerSelector((player) => beliefsOf(player, id))
+function SelectedNode({ summary }: { summary: NodeSummary }) {
+  const { id, name, label, up, clock, faults, rows, isProgram } = summary
+  const beliefs = usePlayerSelector((player) => getNodeBeliefs(player, id))
   const state = up === 'down' ? strings.down() : up === 'paused' ? strings.paused({ state: label }) : label
   return (
     <>
@@ -55,7 +55,7 @@ function One({ summary }: { summary: NodeSummary }) {
         <h2 className="text-20 font-bold">
           {name} <span className="text-16 text-muted">{state}</span>
         </h2>
-        <p className="text-14 text-muted">{[strings.clock({ clock }), ...troubles].join(' · ')}</p>
+        <p className="text-14 text-muted">{[strings.clock({ clock }), ...faults].join(' · ')}</p>
       </div>
       {beliefs.length > 0 && (
         <Section title={strings.beliefs()}>
@@ -73,43 +73,43 @@ function One({ summary }: { summary: NodeSummary }) {
         </Section>
       )}
       {isProgram ? (
-        <Section title={strings.remembers()}>
+        <Section title={strings.state()}>
           {rows.length > 0 ? (
-            <StateTable rows={rows} values={strings.value()} />
+            <StateTable rows={rows} valueHeading={strings.value()} />
           ) : (
-            <p className="text-muted">{strings.keepsNothing()}</p>
+            <p className="text-muted">{strings.noState()}</p>
           )}
           <NodeTimers node={id} />
         </Section>
       ) : (
-        <Section title={strings.howItGotHere()}>
+        <Section title={strings.statechart()}>
           <NodeChart node={id} />
         </Section>
       )}
-      <BreakIt node={id} name={name} />
+      <FaultButtons node={id} name={name} />
       {rows.length > 0 && !isProgram && (
-        <Collapsible id="memory" title={strings.remembers()}>
-          <StateTable rows={rows} values={strings.inMemory()} />
+        <Collapsible id="memory" title={strings.state()}>
+          <StateTable rows={rows} valueHeading={strings.inMemory()} />
         </Collapsible>
       )}
     </>
   )
 }
 
-/** The acts that people look for; the others are in its menu. */
-const OFTEN = new Set(['crash', 'restart', 'pause', 'resume', 'cutOff', 'skew'])
+/** The actions that get their own button. The rest are in the node's menu. */
+const COMMON_ACTIONS = new Set(['crash', 'restart', 'pause', 'resume', 'cutOff', 'skew'])
 
-function BreakIt({ node, name }: { node: string; name: string }) {
+function FaultButtons({ node, name }: { node: string; name: string }) {
   const player = usePlayer()
   const openMenu = useUi((ui) => ui.openMenu)
   const target = { kind: 'node', id: node } as const
   const actions = usePlayerSelector(() =>
-    getMenuActions(target, player.world(), player.run().plan).filter(({ id }) => OFTEN.has(id)),
+    getMenuActions(target, player.world(), player.run().plan).filter(({ id }) => COMMON_ACTIONS.has(id)),
   )
   return (
-    <Section title={strings.breakIt()}>
+    <Section title={strings.injectFault()}>
       <div className="grid grid-cols-2 gap-2">
-        {actions.map(({ id, label, intervention: line, form }) => (
+        {actions.map(({ id, label, intervention, form }) => (
           <Button
             key={id}
             variant="outline"
@@ -117,7 +117,7 @@ function BreakIt({ node, name }: { node: string; name: string }) {
             onClick={({ currentTarget }) => {
               const { left, bottom } = currentTarget.getBoundingClientRect()
               if (form) openMenu(target, { x: left, y: bottom }, id)
-              else intervene(player, line)
+              else intervene(player, intervention)
             }}
           >
             {label}
@@ -140,34 +140,32 @@ function BreakIt({ node, name }: { node: string; name: string }) {
   )
 }
 
-const nothing = new Map<string, never>()
+const emptyMap = new Map<string, never>()
 
-/** The whole cluster to be read or heard, clients too: what the stage shows at a glance, in its own words. */
-function EveryNode() {
+/** A text alternative to the stage that describes every node, including clients. */
+function NodeList() {
   const nodes = usePlayerSelector((player) => {
     const { plan } = player.run()
-    const looks = buildNodeModels(player.world(), plan.protocol, (id) => getNodeName(plan, id), nothing)
-    return looks.map(({ id, title }) => {
-      const { clock = '', timers = [] } = summaryOf(player, id) ?? {}
-      return { id, title, timers, facts: [strings.clock({ clock }), ...holdingsOf(player, id)] }
+    const models = buildNodeModels(player.world(), plan.protocol, (id) => getNodeName(plan, id), emptyMap)
+    return models.map(({ id, title }) => {
+      const { clock = '', timers = [] } = getNodeSummary(player, id) ?? {}
+      return { id, title, timers, details: [strings.clock({ clock }), ...describeNodeContents(player, id)] }
     })
   })
   return (
     <ul aria-label={strings.everyNode()} className="text-14">
-      {nodes.map(({ id, title, timers, facts }) => (
+      {nodes.map(({ id, title, timers, details }) => (
         <li key={id} className="border-t border-line py-2">
           <p className="font-semibold">{title}</p>
           <p>{timers.join(' · ')}</p>
-          <p className="text-muted">{facts.join(' · ')}</p>
+          <p className="text-muted">{details.join(' · ')}</p>
         </li>
       ))}
     </ul>
   )
 }
 
-/** Every part of its state by name: in memory, and what is on its disk. */
-/** `values`: the heading of the first column of them. */
-function StateTable({ rows, values }: { rows: readonly StateRow[]; values: string }) {
+function StateTable({ rows, valueHeading }: { rows: readonly StateRow[]; valueHeading: string }) {
   const hasDisk = rows.some(({ disk }) => disk !== undefined)
   return (
     <table className="w-full text-14">
@@ -177,7 +175,7 @@ function StateTable({ rows, values }: { rows: readonly StateRow[]; values: strin
             <span className="sr-only">{strings.what()}</span>
           </th>
           <th scope="col" className="text-start font-normal">
-            {values}
+            {valueHeading}
           </th>
           {hasDisk && (
             <th scope="col" className="text-start font-normal">
@@ -195,7 +193,7 @@ function StateTable({ rows, values }: { rows: readonly StateRow[]; values: strin
             <td className="py-1 pe-3 font-mono break-words">{memory}</td>
             {hasDisk && (
               <td className={`py-1 font-mono break-words ${differs ? 'font-bold text-lost' : ''}`}>
-                {disk ?? <span className="font-sans text-muted">{strings.crashTakesIt()}</span>}
+                {disk ?? <span className="font-sans text-muted">{strings.volatile()}</span>}
               </td>
             )}
           </tr>

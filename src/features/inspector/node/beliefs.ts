@@ -7,53 +7,59 @@ import { isLinkBlocked } from '../../../view-model/scene/link-model.ts'
 import { isAskingQuestion } from '../../../ui/state/is-asking-question.ts'
 import { strings } from './strings.ts'
 
-/** What a node goes by, beside what only the observer knows. */
-export interface Belief {
+/** A node's local view of a fact, paired with the actual global state. */
+export interface NodeBelief {
   readonly belief: string
   readonly truth: string
   readonly isWrong: boolean
 }
 
-export function beliefsOf(player: Player, id: NodeId): readonly Belief[] {
+export function getNodeBeliefs(player: Player, id: NodeId): readonly NodeBelief[] {
   const run = player.run()
   const { plan } = run
   const world = player.world()
-  const view = world.nodes.find(({ state: now }) => now.id === id)
+  const view = world.nodes.find(({ state }) => state.id === id)
   if (!view || view.client || view.state.up === 'down') return []
-  const names = (nodes: readonly NodeView[]) => formatList(nodes.map(({ state: now }) => getNodeName(plan, now.id)))
-  const servers = world.nodes.filter(({ state: now, client }) => !client && now.id !== id)
+  const formatNames = (nodes: readonly NodeView[]) => formatList(nodes.map(({ state }) => getNodeName(plan, state.id)))
+  const servers = world.nodes.filter(({ state, client }) => !client && state.id !== id)
   const leaders = servers.filter(
-    ({ state: now }) => now.up !== 'down' && getNodeView(plan.protocol, now).kind === 'leader',
+    ({ state }) => state.up !== 'down' && getNodeView(plan.protocol, state).kind === 'leader',
   )
-  const beliefs: Belief[] = []
+  const beliefs: NodeBelief[] = []
 
-  // Whoever was appointed leads nobody whom others could lead too.
+  // Protocols with `leaderTitle: null` assign fixed leaders, so several leaders are not a conflict.
   if (getNodeView(plan.protocol, view.state).kind === 'leader' && plan.protocol.leaderTitle !== null) {
     const isWrong = leaders.length > 0
-    const truth = isWrong ? strings.soDo({ count: leaders.length, who: names(leaders) }) : strings.itAlone()
-    beliefs.push({ belief: strings.iLead(), truth, isWrong })
+    const truth = isWrong
+      ? strings.otherLeaders({ count: leaders.length, who: formatNames(leaders) })
+      : strings.noOtherLeader()
+    beliefs.push({ belief: strings.isLeader(), truth, isWrong })
   }
 
-  const cutOff = servers.filter(
-    ({ state: now }) => isLinkBlocked(id, now.id, world) || isLinkBlocked(now.id, id, world),
+  const unreachable = servers.filter(
+    ({ state }) => isLinkBlocked(id, state.id, world) || isLinkBlocked(state.id, id, world),
   )
-  if (cutOff.length > 0) {
-    beliefs.push({ belief: strings.wayTo({ who: names(cutOff) }), truth: strings.isCut(), isWrong: false })
+  if (unreachable.length > 0) {
+    beliefs.push({ belief: strings.linkTo({ who: formatNames(unreachable) }), truth: strings.isCut(), isWrong: false })
   }
 
   const { at } = player.getState()
   const clock = view.clock.wall + (at - world.at)
   if (formatTime(clock, plan) !== formatTime(at, plan)) {
-    const truth = strings.itIs({ time: formatTime(at, plan) })
-    beliefs.push({ belief: strings.itIs({ time: formatTime(clock, plan) }), truth, isWrong: false })
+    const truth = strings.timeIs({ time: formatTime(at, plan) })
+    beliefs.push({ belief: strings.timeIs({ time: formatTime(clock, plan) }), truth, isWrong: false })
   }
 
   if (isAskingQuestion(player)) return beliefs
-  const alone = [...run.writeStatusesAt(player.getState().moment).values()].filter(
-    ({ fate, liveOn: on }) => fate === 'atRisk' && on.length === 1 && on[0] === id,
+  const soleCopyCount = [...run.writeStatusesAt(player.getState().moment).values()].filter(
+    ({ fate, liveOn }) => fate === 'atRisk' && liveOn.length === 1 && liveOn[0] === id,
   ).length
-  if (alone > 0) {
-    beliefs.push({ belief: strings.promised({ count: alone }), truth: strings.onlyHere(), isWrong: true })
+  if (soleCopyCount > 0) {
+    beliefs.push({
+      belief: strings.acknowledgedWrites({ count: soleCopyCount }),
+      truth: strings.soleCopy(),
+      isWrong: true,
+    })
   }
   return beliefs
 }

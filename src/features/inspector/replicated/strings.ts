@@ -1,7 +1,6 @@
 import { writeStatusLabels } from '../../../lib/write-status.ts'
 import { defineStrings } from '../../../lib/i18n.ts'
 
-/** What the aligned matrices and the list of every node say. */
 export const strings = defineStrings('replicated', {
   term: 'term {term}',
   down: 'down',
@@ -9,8 +8,8 @@ export const strings = defineStrings('replicated', {
   earlier: '{count} earlier',
   more: '{count} more',
   differs: 'differs',
-  nothing: 'Nothing here',
-  nothingYet: 'Nothing here; others have something',
+  emptyCell: 'Nothing here',
+  missingCell: 'Nothing here; others have something',
   atRisk: `{title} It was acknowledged, and is ${writeStatusLabels.atRisk}.`,
   lost: `{title} It was acknowledged, and is ${writeStatusLabels.lost}.`,
   onNode: '{node}: {title}',

@@ -2,7 +2,7 @@ import type { Config } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { strings } from './strings.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { change } from './change.ts'
+import { changeSetting } from './change-setting.ts'
 import { isJsonEqual } from '../../../core/engine/user-edits.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { getKnobName } from '../../../view-model/scene/intervention-labels.ts'
@@ -15,7 +15,7 @@ import {
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { ConfigWarnings, ProtocolKnobs } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
 
-const FindAWay = lazyComponent(() => import('../../fault-search/FindViolation.tsx'), 'FindViolation')
+const FindViolation = lazyComponent(() => import('../../fault-search/FindViolation.tsx'), 'FindViolation')
 
 /** Shows the settings and safety rules of the current run. */
 export function KnobsPanel() {
@@ -26,39 +26,41 @@ export function KnobsPanel() {
   const config = usePlayerSelector(() => player.world().config)
   const servers = usePlayerSelector(() => player.world().nodes.filter(({ client }) => !client).length)
   const scenario = withFixedConfig(plan, config)
-  // What was found is about one run: it goes with it.
-  const run = JSON.stringify(scenario)
-  const below = (name: string) => {
-    const suspect = suspectOf(name, config, plan)
-    return suspect && <FindAWay key={run} scenario={scenario} {...suspect} />
+  // Used as a React key, so that search results are discarded when the run changes.
+  const runKey = JSON.stringify(scenario)
+  const renderSearch = (name: string) => {
+    const changed = getChangedSetting(name, config, plan)
+    return changed && <FindViolation key={runKey} scenario={scenario} {...changed} />
   }
   return (
     <>
-      <p className="mb-4 text-14 text-muted">{at === 0 ? strings.atBeginning() : strings.later()}</p>
+      <p className="mb-4 text-14 text-muted">{at === 0 ? strings.hintAtStart() : strings.hintAfterStart()}</p>
       <ProtocolKnobs
         protocol={protocol}
         config={config}
-        onSet={(setting) => change(player, setting)}
-        renderBelow={below}
+        onSet={(setting) => changeSetting(player, setting)}
+        renderBelow={renderSearch}
       >
         <ConfigWarnings plan={plan} config={config} servers={servers} />
       </ProtocolKnobs>
-      {protocol.rules.every(({ id }) => config.rules[id] !== false) && <FindAWay key={run} scenario={scenario} />}
+      {protocol.rules.every(({ id }) => config.rules[id] !== false) && (
+        <FindViolation key={runKey} scenario={scenario} />
+      )}
     </>
   )
 }
 
-/** A rule that is off, or a knob that is not as the story has it. */
-function suspectOf(
+/** Returns the fault search's props for a disabled safety rule or a knob that differs from the authored scenario. */
+function getChangedSetting(
   name: string,
   config: Config,
-  { protocol, authored: story }: Plan,
+  { protocol, authored }: Plan,
 ): { underTest: SettingUnderTest; name: string } | undefined {
   const rule = protocol.rules.find(({ id }) => id === name)
   if (rule)
     return config.rules[name] === false ? { underTest: ruleUnderTest(name), name: translate(rule.title) } : undefined
   const knob = protocol.knobs[name]
-  const [value, before] = [config[name], story.knobs?.[name] ?? knob?.default]
+  const [value, before] = [config[name], authored.knobs?.[name] ?? knob?.default]
   if (!knob || isJsonEqual(value, before)) return undefined
   return { underTest: knobUnderTest(name, value, before), name: getKnobName(knob) }
 }

@@ -2,7 +2,7 @@ import { defineStrings } from '../../../lib/i18n.ts'
 
 export const strings = defineStrings('verdicts', {
   verdicts: 'Verdicts',
-  brokenAt: 'broken at {time}',
+  violatedAt: 'broken at {time}',
   andMore: 'and {count} more',
   holdSoFar: { one: '{count} holds so far', other: '{count} hold so far' },
   undecided: '{count} undecided',

@@ -3,19 +3,20 @@ import { loadScenario } from '../../../content/scenario-registry.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import { Run } from '../../../runtime/run.ts'
-import { groupsOf, rangeText } from './groups.ts'
+import { groupRequests, formatRequestRange } from './request-groups.ts'
 import { getOperationRows } from '../../../view-model/narration/operation-rows.ts'
 
 async function groupsAt(id: string, ms: number): Promise<readonly string[]> {
   const scenario = await loadScenario(id)
   const run = Run.create(scenario, await loadProtocol(scenario.protocol))
   run.timeline.advanceTo(msToMicros(ms))
-  return groupsOf(getOperationRows(run, run.timeline.momentAt(msToMicros(ms)))).map(
-    ({ who, what, rows, words, where }) => `${who} ${what} (${rows.length}): ${words}, ${where}`,
+  return groupRequests(getOperationRows(run, run.timeline.momentAt(msToMicros(ms)))).map(
+    ({ clientName, summary, rows, outcomeText, detail }) =>
+      `${clientName} ${summary} (${rows.length}): ${outcomeText}, ${detail}`,
   )
 }
 
-test('ninety writes in a row are three rows, by what became of them', async () => {
+test('groups 90 consecutive writes by outcome', async () => {
   expect(await groupsAt('E3', 11_000)).toEqual([
     'Ana x = 1–51 (51): OK, on 3 of 3',
     'Ana x = 52–61 (10): OK, then lost, set aside on S1',
@@ -24,7 +25,7 @@ test('ninety writes in a row are three rows, by what became of them', async () =
   ])
 })
 
-test('what clients do in turns does not tear the rows of each apart', async () => {
+test("groups each client's requests separately when clients interleave", async () => {
   expect(await groupsAt('E1', 2000)).toEqual([
     'Ana ana = 1–64 (64): OK, on 2 of 2',
     'Ben ben = 1–63 (63): OK, on 2 of 2',
@@ -36,12 +37,12 @@ test('what clients do in turns does not tear the rows of each apart', async () =
   ])
 })
 
-test('a range is only said of what follows each other', () => {
-  expect(rangeText(['x = 7'])).toBe('x = 7')
-  expect(rangeText(['read x', 'read x'])).toBe('read x')
-  expect(rangeText(['x = 1', 'x = 2', 'x = 3'])).toBe('x = 1–3')
-  expect(rangeText(['x = 1', 'x = 3'])).toBe('x = 1, 3')
-  expect(rangeText(['x = 1', 'x = 3', 'x = 5', 'x = 9'])).toBe('4 of x = 1 … 9')
-  expect(rangeText(['x = 1', 'y = 2'])).toBe('x = 1, y = 2')
-  expect(rangeText(['m1', 'm3'])).toBe('m1, m3')
+test('formats only consecutive values as a range', () => {
+  expect(formatRequestRange(['x = 7'])).toBe('x = 7')
+  expect(formatRequestRange(['read x', 'read x'])).toBe('read x')
+  expect(formatRequestRange(['x = 1', 'x = 2', 'x = 3'])).toBe('x = 1–3')
+  expect(formatRequestRange(['x = 1', 'x = 3'])).toBe('x = 1, 3')
+  expect(formatRequestRange(['x = 1', 'x = 3', 'x = 5', 'x = 9'])).toBe('4 of x = 1 … 9')
+  expect(formatRequestRange(['x = 1', 'y = 2'])).toBe('x = 1, y = 2')
+  expect(formatRequestRange(['m1', 'm3'])).toBe('m1, m3')
 })

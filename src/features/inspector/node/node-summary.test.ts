@@ -5,28 +5,28 @@ import type { Scenario } from '../../../core/engine/scenario.ts'
 import { Run } from '../../../runtime/run.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { runDefaultScenario } from '../../../view-model/narration/testing/sample-runs.ts'
-import { summaryOf } from './node.ts'
+import { getNodeSummary } from './node-summary.ts'
 
-test('a server is slow while it runs: not while it is paused, nor while it is down', () => {
+test('lists the slow fault only while the server is running', () => {
   const player = createPlayer({ run: runDefaultScenario(), at: 1_000_000 })
-  const troubles = () => summaryOf(player, 'n2')?.troubles
+  const faults = () => getNodeSummary(player, 'n2')?.faults
   player.intervene({ do: 'slow', node: 'n2', delayMs: 600 })
-  expect(troubles()).toEqual(['slow +600 ms'])
+  expect(faults()).toEqual(['slow +600 ms'])
   player.intervene({ do: 'pause', node: 'n2' })
-  expect(troubles()).toEqual([])
+  expect(faults()).toEqual([])
   player.intervene({ do: 'crash', node: 'n2' })
-  expect(troubles()).toEqual([])
+  expect(faults()).toEqual([])
 })
 
-async function playerOf(id: string, change: Partial<Scenario> = {}) {
+async function createClusterPlayer(id: string, overrides: Partial<Scenario> = {}) {
   const protocol = await loadProtocol(id)
-  return createPlayer({ run: Run.create(clusterScenario(protocol, change), protocol), at: 1_000_000 })
+  return createPlayer({ run: Run.create(clusterScenario(protocol, overrides), protocol), at: 1_000_000 })
 }
 
 test.each(protocolIds)('%s: each field is listed once, and a healthy node has nothing unsaved', async (id) => {
-  const player = await playerOf(id)
+  const player = await createClusterPlayer(id)
   for (const node of ['n1', 'n2', 'c1']) {
-    const rows = summaryOf(player, node)?.rows ?? []
+    const rows = getNodeSummary(player, node)?.rows ?? []
     const names = rows.map(({ name }) => name)
     expect(names).toEqual([...new Set(names)])
     expect(rows.filter(({ differs }) => differs)).toEqual([])
@@ -35,7 +35,9 @@ test.each(protocolIds)('%s: each field is listed once, and a healthy node has no
 
 test('a persistent field shows its value in memory beside its value on disk', async () => {
   const termWith = async (rulesOff: string[]) =>
-    summaryOf(await playerOf('raft', { rulesOff }), 'n1')?.rows.filter(({ name }) => /current term/i.test(name))
+    getNodeSummary(await createClusterPlayer('raft', { rulesOff }), 'n1')?.rows.filter(({ name }) =>
+      /current term/i.test(name),
+    )
   expect(await termWith([])).toMatchObject([{ memory: '1', disk: '1', differs: false }])
   expect(await termWith(['vote-is-durable'])).toMatchObject([{ memory: '1', disk: '0', differs: true }])
 })

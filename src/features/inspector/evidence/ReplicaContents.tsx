@@ -3,31 +3,31 @@ import { Section } from '../../../ui/components/Section.tsx'
 import { inspectNode } from '../../../ui/state/inspector-actions.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
-import { holdingsAt, type Holder, type Holdings, type Span } from './holdings.ts'
-import { Replicated } from '../replicated/Replicated.tsx'
+import { getReplicaWrites, type ReplicaRow, type ReplicaWrites, type WriteSpan } from './replica-writes.ts'
+import { ReplicaGrids } from '../replicated/ReplicaGrids.tsx'
 import { strings } from './strings.ts'
 
-/** Which server has which writes: those that are on the same ones are one span, in its place for all. */
-export function Replicas() {
-  const holdings = usePlayerSelector(holdingsAt)
-  if (!holdings) return <Replicated />
-  if (holdings.spans.length === 0) return null
+/** Shows which server stores which writes. Writes that are on the same servers share a column. */
+export function ReplicaContents() {
+  const writes = usePlayerSelector(getReplicaWrites)
+  if (!writes) return <ReplicaGrids />
+  if (writes.spans.length === 0) return null
   return (
-    <Section title={strings.whoHas()}>
-      <Bars {...holdings} />
+    <Section title={strings.replicaContents()}>
+      <SpanTable {...writes} />
       <Collapsible id="entries" title={strings.entries()}>
-        <Replicated />
+        <ReplicaGrids />
       </Collapsible>
     </Section>
   )
 }
 
-function Bars({ spans, holders }: Holdings) {
+function SpanTable({ spans, replicas }: ReplicaWrites) {
   const total = spans.reduce((sum, { ops }) => sum + ops.length, 0)
   return (
     <div dir="ltr" className="relative -mx-1 overflow-x-auto">
       <table className="w-full border-separate border-spacing-1">
-        <caption className="sr-only">{strings.whoHas()}</caption>
+        <caption className="sr-only">{strings.replicaContents()}</caption>
         <colgroup>
           <col />
           {spans.map(({ ops }) => (
@@ -35,21 +35,21 @@ function Bars({ spans, holders }: Holdings) {
           ))}
         </colgroup>
         <tbody>
-          {holders.map((holder) => (
-            <tr key={holder.id}>
+          {replicas.map((replica) => (
+            <tr key={replica.id}>
               <th scope="row" className="text-start font-semibold whitespace-nowrap">
                 <button
                   type="button"
                   className="-my-1.5 min-h-11 min-w-11 pe-2 text-start"
-                  onClick={() => inspectNode(holder.id)}
+                  onClick={() => inspectNode(replica.id)}
                 >
-                  {holder.name}
-                  {holder.isDown && <span className="font-normal text-muted"> {strings.down()}</span>}
+                  {replica.name}
+                  {replica.isDown && <span className="font-normal text-muted"> {strings.down()}</span>}
                 </button>
               </th>
-              {spans.map((span, place) => (
+              {spans.map((span, index) => (
                 <td key={span.ops[0]}>
-                  <Bar span={span} holder={holder} has={holder.has[place]} />
+                  <SpanCell span={span} replica={replica} state={replica.states[index]} />
                 </td>
               ))}
             </tr>
@@ -60,28 +60,42 @@ function Bars({ spans, holders }: Holdings) {
   )
 }
 
-function Bar({ span, holder, has }: { span: Span; holder: Holder; has: Holder['has'][number] }) {
+function SpanCell({
+  span,
+  replica,
+  state,
+}: {
+  span: WriteSpan
+  replica: ReplicaRow
+  state: ReplicaRow['states'][number]
+}) {
   const { op, ops, text, fate } = span
   const isSelected = useUi(({ selection }) => selection?.kind === 'op' && ops.includes(selection.id))
   const select = useUi((ui) => ui.select)
-  const values = { node: holder.name, what: text }
-  if (has === undefined) {
+  const values = { node: replica.name, what: text }
+  if (state === undefined) {
     return (
       <span className="block h-8 rounded-cell border border-dashed border-border opacity-60">
-        <span className="sr-only">{strings.nothingOf(values)}</span>
+        <span className="sr-only">{strings.lacksWrite(values)}</span>
       </span>
     )
   }
   const isBad = fate === 'atRisk' || fate === 'lost'
-  const words =
-    has === 'out' ? strings.setAside : holder.isDown ? strings.hasItOnDisk : isBad ? strings.hasItAlone : strings.hasIt
+  const describe =
+    state === 'out'
+      ? strings.setAside
+      : replica.isDown
+        ? strings.hasWriteOnDisk
+        : isBad
+          ? strings.hasAtRiskWrite
+          : strings.hasWrite
   return (
     <button
       type="button"
       aria-pressed={isSelected}
-      aria-label={words(values)}
+      aria-label={describe(values)}
       onClick={() => select(isSelected ? null : { kind: 'op', id: op })}
-      className={`cell cell-${has} ${isBad ? 'cell-endangered' : ''} flex w-full items-center justify-start aria-pressed:outline-2 aria-pressed:outline-ink`}
+      className={`cell cell-${state} ${isBad ? 'cell-endangered' : ''} flex w-full items-center justify-start aria-pressed:outline-2 aria-pressed:outline-ink`}
     >
       <span>{text}</span>
     </button>

@@ -7,20 +7,16 @@ import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import './verdicts.css'
 import { strings } from './strings.ts'
 
-/** So many others that are broken have room for their names. */
-const NAMED = 2
+/** The maximum number of violations shown by name in addition to the worst one. */
+const MAX_NAMED = 2
 
-/** Within another page, where there is no panel: what holds at the playhead, what is broken, and since when. */
-export function VerdictLine({ children }: { children: ReactNode }) {
+/** Summarizes the verdicts at the playhead in one line. Used in embeds, which have no inspector. */
+export function VerdictBar({ children }: { children: ReactNode }) {
   const player = usePlayer()
   const { plan } = player.run()
-  const {
-    violated: broken,
-    undecided,
-    holding,
-  } = usePlayerSelector(() => getRunStatus(player.run(), player.getState().moment))
-  const [worst, ...others] = broken
-  const unnamed = others.length - NAMED
+  const { violated, undecided, holding } = usePlayerSelector(() => getRunStatus(player.run(), player.getState().moment))
+  const [worst, ...others] = violated
+  const unnamed = others.length - MAX_NAMED
   return (
     <section aria-label={strings.verdicts()} className={`verdict-bar ${worst ? 'verdict-bar-broken' : ''}`}>
       {worst && (
@@ -30,7 +26,7 @@ export function VerdictLine({ children }: { children: ReactNode }) {
             <span className="verdict-title">
               <span className="truncate">{worst.title}</span>
               <span className="shrink-0">
-                ✕ {strings.brokenAt({ time: formatViolationTime(worst, plan) })}
+                ✕ {strings.violatedAt({ time: formatViolationTime(worst, plan) })}
                 {others.length > 0 && (
                   <span className="verdict-more">, {strings.andMore({ count: others.length })}</span>
                 )}
@@ -40,13 +36,13 @@ export function VerdictLine({ children }: { children: ReactNode }) {
           </span>
         </button>
       )}
-      {others.slice(0, NAMED).map((verdict) => (
+      {others.slice(0, MAX_NAMED).map((verdict) => (
         <button
           key={verdict.check}
           type="button"
           className="verdict-other"
           title={verdict.title}
-          aria-label={`${verdict.title}: ${strings.brokenAt({ time: formatViolationTime(verdict, plan) })}`}
+          aria-label={`${verdict.title}: ${strings.violatedAt({ time: formatViolationTime(verdict, plan) })}`}
           onClick={() => showEvidence(player, verdict)}
         >
           <Icon name="octagon" size={14} />

@@ -8,17 +8,17 @@ import { getFixedRun, findFixPair } from '../../../ui/state/variant-runs.ts'
 import { getMetricLabel, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 
-/** What can be measured of the run up to now, what the fix costs, and the way to many runs. */
-export function Measures() {
+/** Shows the run's metrics at the playhead, the cost of the fix, and a button that opens batch runs. */
+export function MetricsTable() {
   const openDrawer = useUi((ui) => ui.openDrawer)
   const { protocol } = useWorkspace()
-  const measures = usePlayerSelector((player) => Object.entries(metricsAt(player.run(), player.getState().moment)))
+  const metrics = usePlayerSelector((player) => Object.entries(metricsAt(player.run(), player.getState().moment)))
   return (
     <>
       <table className="w-full text-14">
-        <caption className="sr-only">{strings.measured()}</caption>
+        <caption className="sr-only">{strings.metrics()}</caption>
         <tbody>
-          {measures.map(([name, value]) => (
+          {metrics.map(([name, value]) => (
             <tr key={name} className="border-b border-line">
               <th scope="row" className="py-1.5 text-start font-normal">
                 {getMetricLabel(name, protocol.metrics)}
@@ -28,26 +28,26 @@ export function Measures() {
           ))}
         </tbody>
       </table>
-      <PriceOfTheFix />
+      <FixCostLine />
       <Button variant="outline" className="mt-3 text-14" onClick={() => openDrawer('many')}>
-        {strings.runOften()}
+        {strings.openBatch()}
       </Button>
     </>
   )
 }
 
-function PriceOfTheFix() {
-  const work = useWorkspace()
+function FixCostLine() {
+  const workspace = useWorkspace()
   const { runs, shown } = usePlayerState()
-  const fix = work.origin.variants?.find(({ id }) => id === 'fixed')
-  const pair = fix?.price && findFixPair(runs, shown, work)
-  const price = usePrice(pair)
-  const isUntried = fix?.price && !pair && getFixedRun(work.player.run(), work) !== undefined
-  if (!fix?.price || !(price || isUntried)) return null
-  const text = price?.text ?? ('words' in fix.price ? translate(fix.price.words) : strings.untried())
+  const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
+  const pair = fix?.price && findFixPair(runs, shown, workspace)
+  const cost = usePrice(pair)
+  const isUntried = fix?.price && !pair && getFixedRun(workspace.player.run(), workspace) !== undefined
+  if (!fix?.price || !(cost || isUntried)) return null
+  const text = cost?.text ?? ('words' in fix.price ? translate(fix.price.words) : strings.fixNotTried())
   return (
     <p className="mt-3 text-14">
-      {strings.price()}, <span className="font-semibold">{translate(fix.title)}</span>: {text}
+      {strings.fixCost()}, <span className="font-semibold">{translate(fix.title)}</span>: {text}
     </p>
   )
 }

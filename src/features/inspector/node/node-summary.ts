@@ -13,7 +13,7 @@ import { splitCamelCase } from '../../../view-model/narration/format-metrics.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { strings } from './strings.ts'
 
-/** A part of a node's state: in memory, and what a crash would leave of it. */
+/** One field of a node's state, with its value in memory and, if it is persistent, on disk. */
 export interface StateRow {
   readonly name: string
   readonly memory: string
@@ -28,24 +28,24 @@ export interface NodeSummary {
   readonly up: string
   readonly clock: string
   readonly timers: readonly string[]
-  /** What is wrong with it: slow, disk full, … */
-  readonly troubles: readonly string[]
+  /** Labels of the node's active faults, e.g. slow or disk full. */
+  readonly faults: readonly string[]
   readonly rows: readonly StateRow[]
-  /** It runs somebody's program: its machine only passes events on, and tells nothing. */
+  /** Whether the node runs a student's program. Its statechart then only forwards events and is not shown. */
   readonly isProgram: boolean
 }
 
-export function summaryOf(player: Player, id: string): NodeSummary | undefined {
+export function getNodeSummary(player: Player, id: string): NodeSummary | undefined {
   const { plan } = player.run()
   const { at } = player.getState()
   const world = player.world()
-  const view = world.nodes.find(({ state: now }) => now.id === id)
+  const view = world.nodes.find(({ state }) => state.id === id)
   if (!view) return undefined
   const isProgram = plan.protocol.source !== undefined && !view.client
-  const { state: now, clock, timers } = view
-  const face = getNodeView(plan.protocol, now)
-  const { epoch } = face
-  const clockFacts = [
+  const { state, clock, timers } = view
+  const display = getNodeView(plan.protocol, state)
+  const { epoch } = display
+  const clockParts = [
     formatTime(clock.wall + (at - world.at), plan),
     ...(clock.offset === 0 ? [] : [formatTimeOffset(clock.offset, plan.protocol)]),
     ...(clock.driftPpm === 0 ? [] : [strings.drifts({ ppm: clock.driftPpm })]),
@@ -53,18 +53,18 @@ export function summaryOf(player: Player, id: string): NodeSummary | undefined {
   return {
     id,
     name: getNodeName(plan, id),
-    label: epoch === undefined ? formatRole(face) : strings.ofTerm({ role: formatRole(face), term: epoch }),
-    up: now.up,
-    clock: clockFacts.join(', '),
+    label: epoch === undefined ? formatRole(display) : strings.roleAndTerm({ role: formatRole(display), term: epoch }),
+    up: state.up,
+    clock: clockParts.join(', '),
     timers: timers.map(({ name, dueAt }) =>
       strings.timer({
         timer: translate(splitCamelCase(name)),
         duration: formatDuration(Math.max(0, dueAt - at), plan.protocol),
       }),
     ),
-    troubles: describeNodeFaults(view),
+    faults: describeNodeFaults(view),
     isProgram,
-    rows: (isProgram ? programRows : rowsOf)(now.context, view.disk ?? initialDisk(now, plan, world)).map(
+    rows: (isProgram ? getProgramRows : getStateRows)(state.context, view.disk ?? initialDisk(state, plan, world)).map(
       ({ memory, disk, ...row }) => ({
         ...row,
         memory: withNodeNames(memory, plan),
@@ -74,16 +74,16 @@ export function summaryOf(player: Player, id: string): NodeSummary | undefined {
   }
 }
 
-/** What lies on it, place by place: `Log: 1–51, confirmed; 52–61, told OK, gone`. */
-export function holdingsOf(player: Player, id: string): readonly string[] {
+/** Describes each of a node's collections in one line, e.g. `Log: 1–51, confirmed`. */
+export function describeNodeContents(player: Player, id: string): readonly string[] {
   const { plan } = player.run()
-  const now = player.world().nodes.find((node) => node.state.id === id)?.state
-  if (!now) return []
-  return getCollections(plan.protocol, now).flatMap((place) =>
-    buildCollectionModels([place], new Map(), (each) => getNodeName(plan, each)).map(({ name, groups: bundles }) =>
-      strings.holds({
+  const nodeState = player.world().nodes.find((node) => node.state.id === id)?.state
+  if (!nodeState) return []
+  return getCollections(plan.protocol, nodeState).flatMap((collection) =>
+    buildCollectionModels([collection], new Map(), (nodeId) => getNodeName(plan, nodeId)).map(({ name, groups }) =>
+      strings.collectionContents({
         place: name,
-        things: bundles.map(({ text, state }) => itemStateStrings[state]({ text })).join('; '),
+        things: groups.map(({ text, state }) => itemStateStrings[state]({ text })).join('; '),
       }),
     ),
   )
@@ -92,7 +92,7 @@ export function holdingsOf(player: Player, id: string): readonly string[] {
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null
 
-/** The persistent fields of a node that boots from an empty disk. A crash restores them until the node first writes to its disk. */
+/** Returns a node's persistent fields after a boot from an empty disk. A crash restores them until the first write. */
 function initialDisk({ id, role }: NodeState, plan: Plan, { config }: World): unknown {
   if (plan.protocol.source !== undefined) return undefined
   const idsOf = (areClients: boolean) => plan.nodes.flatMap((node) => (node.client === areClients ? node.id : []))
@@ -101,76 +101,81 @@ function initialDisk({ id, role }: NodeState, plan: Plan, { config }: World): un
   return isRecord(context) ? context['disk'] : undefined
 }
 
-/** What is on disk first, memory beside it; then what a crash would take. */
-function rowsOf(context: unknown, disk: unknown): readonly StateRow[] {
+/** Returns the persistent fields (memory and disk values) first, then the volatile fields. */
+function getStateRows(context: unknown, disk: unknown): readonly StateRow[] {
   if (!isRecord(context)) return []
   const { disk: inMemory, ...volatile } = context
   const stored = isRecord(disk) ? disk : {}
   const persistent = isRecord(inMemory) ? inMemory : {}
-  const kept = Object.keys(persistent).map((name) => {
-    // Some protocols work on a field of the same name outside `disk`, such as Raft's `log`. That field is the copy in memory.
+  const persistentRows = Object.keys(persistent).map((name) => {
+    // Some protocols keep the in-memory copy in a field of the same name outside `disk`, such as Raft's `log`.
     const value = name in volatile ? volatile[name] : persistent[name]
     return {
       name: translate(splitCamelCase(name)),
-      memory: shortText(value),
-      disk: shortText(stored[name]),
-      differs: stored[name] !== value && shortText(stored[name]) !== shortText(value),
+      memory: formatStateValue(value),
+      disk: formatStateValue(stored[name]),
+      differs: stored[name] !== value && formatStateValue(stored[name]) !== formatStateValue(value),
     }
   })
-  const lost = Object.entries(volatile)
-    .filter(([name]) => !fixed.has(name) && !(name in persistent))
-    .map(([name, value]) => ({ name: translate(splitCamelCase(name)), memory: shortText(value), differs: false }))
-  return [...kept, ...lost]
+  const volatileRows = Object.entries(volatile)
+    .filter(([name]) => !hiddenFields.has(name) && !(name in persistent))
+    .map(([name, value]) => ({
+      name: translate(splitCamelCase(name)),
+      memory: formatStateValue(value),
+      differs: false,
+    }))
+  return [...persistentRows, ...volatileRows]
 }
 
-/** What its program keeps, by the names that it has there. */
-function programRows(context: unknown): readonly StateRow[] {
+/** Returns the fields of a student program's `disk` and `state` objects. */
+function getProgramRows(context: unknown): readonly StateRow[] {
   const { disk, state } = isRecord(context) ? context : {}
-  const rows = (place: string, fields: unknown) =>
+  const rows = (prefix: string, fields: unknown) =>
     Object.entries(isRecord(fields) ? fields : {}).map(([name, value]) => ({
-      name: `${place}.${name}`,
-      memory: shortText(value),
+      name: `${prefix}.${name}`,
+      memory: formatStateValue(value),
       differs: false,
     }))
   return [...rows('disk', disk), ...rows('state', state)]
 }
 
-/** Who a node is and whom it knows never changes; nor does anybody learn from the copies that it has turned away. */
-const fixed = new Set([
+/** State fields omitted from the table: constant identity and membership data, and deduplication bookkeeping. */
+const hiddenFields = new Set([
   'self',
   'members',
   'peers',
   'others',
   'clients',
   'attempts',
-  'present',
+  'initialMembers',
   'place',
+  'selfIndex',
   'servers',
   'near',
   'serials',
 ])
 
-const LONGEST = 48
+const MAX_LENGTH = 48
 
-/** A part of a node's state, short enough for a row: chunked and long lists by their length. */
-export function shortText(value: unknown): string {
+/** Formats a state value to fit in a table row. Chunked and long lists are shown as their length. */
+export function formatStateValue(value: unknown): string {
   if (value === null || value === undefined) return '–'
   if (typeof value === 'string') return value
-  if (Array.isArray(value)) return listText(value)
+  if (Array.isArray(value)) return formatArray(value)
   if (typeof value === 'object') {
-    if ('length' in value && typeof value.length === 'number') return entriesText(value.length)
-    const parts = Object.entries(value).map(([name, part]) => `${name} ${shortText(part)}`)
-    return cut(parts.join(', ') || '–')
+    if ('length' in value && typeof value.length === 'number') return formatCount(value.length)
+    const parts = Object.entries(value).map(([name, part]) => `${name} ${formatStateValue(part)}`)
+    return truncate(parts.join(', ') || '–')
   }
   return typeof value === 'number' || typeof value === 'boolean' ? String(value) : '–'
 }
 
-function listText(list: readonly unknown[]): string {
+function formatArray(list: readonly unknown[]): string {
   if (list.length === 0) return strings.none()
-  const text = list.map(shortText).join(', ')
-  return text.length > LONGEST ? entriesText(list.length) : text
+  const text = list.map(formatStateValue).join(', ')
+  return text.length > MAX_LENGTH ? formatCount(list.length) : text
 }
 
-const entriesText = (count: number) => strings.entries({ count })
+const formatCount = (count: number) => strings.entries({ count })
 
-const cut = (text: string) => (text.length > LONGEST ? `${text.slice(0, LONGEST - 1)}…` : text)
+const truncate = (text: string) => (text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text)

@@ -4,30 +4,30 @@ import { narrateEvent } from '../../../view-model/scene/narrate.ts'
 import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
 import { strings } from './strings.ts'
 
-export interface Told {
+export interface MomentItem {
   readonly key: string
   readonly at: number
-  readonly words: string
-  readonly isBroken?: boolean
+  readonly text: string
+  readonly isViolation?: boolean
 }
 
-/** What happened when; each leads back to its moment. */
-export function Moments({ moments }: { moments: readonly Told[] }) {
+/** A list of timestamped events. Clicking one seeks to its time. */
+export function MomentList({ moments }: { moments: readonly MomentItem[] }) {
   const player = usePlayer()
   const { plan } = player.run()
   return (
     <ol>
-      {moments.map(({ key, at, words, isBroken }) => (
+      {moments.map(({ key, at, text, isViolation }) => (
         <li key={key} className="border-t border-line">
           <button
             type="button"
             onClick={() => player.seek(at)}
-            className={`flex min-h-11 w-full items-baseline gap-3 py-2.5 text-start outline-offset-[-3px] hover:bg-bg ${isBroken ? 'text-lost' : ''}`}
+            className={`flex min-h-11 w-full items-baseline gap-3 py-2.5 text-start outline-offset-[-3px] hover:bg-bg ${isViolation ? 'text-lost' : ''}`}
           >
-            <span className={`w-17 shrink-0 font-mono text-14 ${isBroken ? '' : 'text-muted'}`}>
+            <span className={`w-17 shrink-0 font-mono text-14 ${isViolation ? '' : 'text-muted'}`}>
               {formatTime(at, plan)}
             </span>
-            <span className={isBroken === undefined ? 'text-14' : 'font-semibold'}>{words}</span>
+            <span className={isViolation === undefined ? 'text-14' : 'font-semibold'}>{text}</span>
           </button>
         </li>
       ))}
@@ -35,23 +35,23 @@ export function Moments({ moments }: { moments: readonly Told[] }) {
   )
 }
 
-const MOST = 60
+const MAX_EVENTS = 60
 
-/** What has happened, newest first, in the captions' own words; each leads back to its moment. */
-export function SoFar() {
+/** The latest events, newest first, worded as in the captions. */
+export function RecentEvents() {
   const player = usePlayer()
   const events = usePlayerSelector(() => {
     const run = player.run()
     const { plan, timeline } = run
-    return getRecentNarratedEvents(run, player.getState().moment, MOST).map((event) => ({
+    return getRecentNarratedEvents(run, player.getState().moment, MAX_EVENTS).map((event) => ({
       key: String(event.id),
       at: event.at,
-      words: narrateEvent(event, { plan, trace: timeline.trace }),
+      text: narrateEvent(event, { plan, trace: timeline.trace }),
     }))
   })
   return events.length === 0 ? (
     <p className="text-14 text-muted">{strings.nothingYet()}</p>
   ) : (
-    <Moments moments={events} />
+    <MomentList moments={events} />
   )
 }

@@ -6,41 +6,43 @@ import { useEditEffects } from '../../../ui/timeline/counterfactual/useCounterfa
 import { Section } from '../../../ui/components/Section.tsx'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { describeEditWithDuration } from '../../../view-model/narration/counterfactual/describe-action.ts'
-import { Moments } from './Moments.tsx'
+import { MomentList } from './MomentList.tsx'
 import { strings } from './strings.ts'
 
-/** Where several acts have met: which of them did it. Each is compared with the same run without it. */
-export function PerActionEffects() {
-  const areSeveral = usePlayerSelector((player) => getUserEditsUpTo(player.run().plan, player.getState().at).length > 1)
-  return areSeveral && <Acts />
+/** With several user edits, shows the effect of each one by comparing with the same run without that edit. */
+export function PerEditEffects() {
+  const hasSeveralEdits = usePlayerSelector(
+    (player) => getUserEditsUpTo(player.run().plan, player.getState().at).length > 1,
+  )
+  return hasSeveralEdits && <EffectList />
 }
 
-function Acts() {
-  const { player, sharedScript: sent } = useWorkspace()
+function EffectList() {
+  const { player, sharedScript } = useWorkspace()
   const { moment } = usePlayerState()
   const findings = useEditEffects()
   const run = player.run()
   const { plan } = run
-  // What would be without an act may be what is still asked.
+  // A counterfactual could reveal the answer to a pending question.
   if (findings.length === 0 || getUnansweredQuestions(plan, player.session()).length > 0) return null
-  const acts = getUserEditsUpTo(plan, moment.at)
-  const moments = findings.flatMap((finding, place) => {
-    const act = acts[place]
-    if (!act) return []
-    const at = msToMicros(act.intervention.atMs)
+  const edits = getUserEditsUpTo(plan, moment.at)
+  const moments = findings.flatMap((finding, index) => {
+    const edit = edits[index]
+    if (!edit) return []
+    const at = msToMicros(edit.intervention.atMs)
     const { now, without } = describeFinding(finding, plan, moment.at >= plan.endsAt)
-    const did = describeEditWithDuration(act, run, moment, sent?.includes(act.intervention) === true)
+    const description = describeEditWithDuration(edit, run, moment, sharedScript?.includes(edit.intervention) === true)
     return [
       {
-        key: `${place} ${at}`,
+        key: `${index} ${at}`,
         at,
-        words: [did, now, without].filter(Boolean).join(' '),
+        text: [description, now, without].filter(Boolean).join(' '),
       },
     ]
   })
   return (
-    <Section title={strings.eachAct()}>
-      <Moments moments={moments} />
+    <Section title={strings.perEditEffects()}>
+      <MomentList moments={moments} />
     </Section>
   )
 }

@@ -20,9 +20,9 @@ import { KnobsPanel } from '../settings/KnobsPanel.tsx'
 
 const DemoPanel = lazyComponent(() => import('../../presentation/DemoPanel.tsx'), 'DemoPanel')
 
-/** What makes the run what it is: its script, its settings, its safety rules, where it stops; and the lesson around it. */
-export function Script() {
-  const work = useWorkspace()
+/** The inspector tab with the run's script, stops, settings, safety rules and lesson. */
+export function ScriptTab() {
+  const workspace = useWorkspace()
   return (
     <>
       <ScriptPanel />
@@ -33,9 +33,9 @@ export function Script() {
       <Collapsible id="lesson" title={strings.lesson()}>
         <About />
       </Collapsible>
-      <Collapsible id="yourOwn" title={strings.yourOwn()}>
-        <p className="mb-2 text-14 text-muted">{strings.whatChanging()}</p>
-        <Button variant="outline" className="text-14" onClick={() => void changeScenario(work)}>
+      <Collapsible id="yourOwn" title={strings.customize()}>
+        <p className="mb-2 text-14 text-muted">{strings.customizeHint()}</p>
+        <Button variant="outline" className="text-14" onClick={() => void openScenarioEditor(workspace)}>
           {strings.changeScenario()}
         </Button>
       </Collapsible>
@@ -43,38 +43,38 @@ export function Script() {
   )
 }
 
-/** What is shown, to be rebuilt; the run stays as it is. */
-async function changeScenario({ player, isPreset }: Workspace): Promise<void> {
+/** Opens the scenario editor on a copy of the displayed run. */
+async function openScenarioEditor({ player, isPreset }: Workspace): Promise<void> {
   const { runs, shown } = player.getState()
-  const { beginWith } = await import('../../scenario-editor/begin.ts')
-  await beginWith(player.run(), runs[shown]?.source?.isPreset ?? isPreset)
+  const { beginWith: openDraftFromRun } = await import('../../scenario-editor/begin.ts')
+  await openDraftFromRun(player.run(), runs[shown]?.source?.isPreset ?? isPreset)
   useUi.getState().openDrawer('build')
 }
 
-/** Everything that was or will be done to this run, in words: to be moved in time, taken away, taken back. */
+/** Lists the script's interventions, with controls to retime, delete and undo. */
 function ScriptPanel() {
   const player = usePlayer()
   usePlayerState()
   const run = player.run()
   const { plan } = run
-  const states = usePlayerSelector(() => player.world().script)
-  const keys = toUniqueKeys(plan.script.map((line) => JSON.stringify(line)))
-  const edit = (lines: readonly Intervention[]) =>
-    tryScenarioEdit(() => player.editScript(lines)) && warnOfOutdatedStops(player, run)
+  const statuses = usePlayerSelector(() => player.world().script)
+  const keys = toUniqueKeys(plan.script.map((intervention) => JSON.stringify(intervention)))
+  const edit = (script: readonly Intervention[]) =>
+    tryScenarioEdit(() => player.editScript(script)) && warnOfOutdatedStops(player, run)
   return (
     <Section title={strings.script()}>
       <div className="mb-2">
         <UndoRedo />
       </div>
-      {plan.script.length === 0 && <p className="text-14 text-muted">{strings.nothingYet()}</p>}
+      {plan.script.length === 0 && <p className="text-14 text-muted">{strings.empty()}</p>}
       <ol>
-        {plan.script.map((line, index) => (
-          <Line
+        {plan.script.map((intervention, index) => (
+          <InterventionRow
             key={keys[index]}
-            line={line}
-            words={describeIntervention(line, plan)}
-            state={states[index]}
-            onMove={(atMs) => edit(plan.script.with(index, { ...line, atMs }))}
+            intervention={intervention}
+            description={describeIntervention(intervention, plan)}
+            status={statuses[index]}
+            onMove={(atMs) => edit(plan.script.with(index, { ...intervention, atMs }))}
             onDelete={() => edit(plan.script.toSpliced(index, 1))}
           />
         ))}
@@ -83,51 +83,51 @@ function ScriptPanel() {
   )
 }
 
-interface LineProps {
-  readonly line: Intervention
-  readonly words: string
-  readonly state: InterventionStatus | undefined
+interface InterventionRowProps {
+  readonly intervention: Intervention
+  readonly description: string
+  readonly status: InterventionStatus | undefined
   readonly onMove: (atMs: number) => void
   readonly onDelete: () => void
 }
 
-function Line({ line, words, state, onMove, onDelete }: LineProps) {
+function InterventionRow({ intervention, description, status, onMove, onDelete }: InterventionRowProps) {
   const player = usePlayer()
   return (
     <li className="grid grid-cols-[auto_1fr_auto] items-center gap-x-3 border-b border-line py-1">
       <span className="flex items-center gap-1 text-13 text-muted">
         <NumberInput
-          label={strings.timeOf({ act: words })}
+          label={strings.timeOf({ act: description })}
           knob={{ min: 0, max: Number.MAX_SAFE_INTEGER }}
-          value={line.atMs}
-          // To the microsecond.
+          value={intervention.atMs}
+          // Round to whole microseconds.
           onChange={(atMs) => onMove(Math.round(atMs * 1000) / 1000)}
         />
         {strings.ms()}
       </span>
       <div className="min-w-0 py-1">
-        <p className="text-14">{words}</p>
-        <p className={`text-13 ${state?.state === 'unfit' ? 'font-semibold text-lost' : 'text-muted'}`}>
-          {stateText(state, (text) => translate(humanizeText(text, player.run().plan)))}
+        <p className="text-14">{description}</p>
+        <p className={`text-13 ${status?.state === 'unfit' ? 'font-semibold text-lost' : 'text-muted'}`}>
+          {describeStatus(status, (text) => translate(humanizeText(text, player.run().plan)))}
         </p>
       </div>
-      <Button aria-label={strings.delete({ act: words })} className="text-muted" onClick={onDelete}>
+      <Button aria-label={strings.delete({ act: description })} className="text-muted" onClick={onDelete}>
         <Icon name="trash" size={18} />
       </Button>
     </li>
   )
 }
 
-function stateText(state: InterventionStatus | undefined, named: (text: string) => string): string {
-  switch (state?.state) {
+function describeStatus(status: InterventionStatus | undefined, formatReason: (text: string) => string): string {
+  switch (status?.state) {
     case 'applied':
       return strings.done()
     case 'armed':
       return strings.armed()
     case 'unfit':
-      return strings.unfit({ reason: named(state.reason) })
+      return strings.unfit({ reason: formatReason(status.reason) })
     default:
-      return strings.notYet()
+      return strings.pending()
   }
 }
 

@@ -1,0 +1,40 @@
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+import { GoalInFull } from '../../lesson/GoalLine.tsx'
+import { Collapsible } from '../../../ui/components/Collapsible.tsx'
+import { FailureCombinations } from './FailureCombinations.tsx'
+import { CounterfactualTable } from './CounterfactualTable.tsx'
+import { PerEditEffects } from './PerEditEffects.tsx'
+import { RecentEvents } from './MomentList.tsx'
+import { Guarantees } from './Guarantees.tsx'
+import { ClientResults } from './ClientResults.tsx'
+import { RunRecap } from './RunRecap.tsx'
+import { ReplicaContents } from './ReplicaContents.tsx'
+import { strings } from './strings.ts'
+
+const InFlightMessages = lazyComponent(() => import('./InFlightMessages.tsx'), 'InFlightMessages')
+const MetricsTable = lazyComponent(() => import('./MetricsTable.tsx'), 'MetricsTable')
+
+/** The inspector tab with client responses, replica contents and guarantees. */
+export function EvidenceTab() {
+  return (
+    <>
+      <GoalInFull />
+      <FailureCombinations />
+      <CounterfactualTable />
+      <PerEditEffects />
+      <RunRecap />
+      <ClientResults />
+      <ReplicaContents />
+      <Guarantees />
+      <Collapsible id="flights" title={strings.inFlight()}>
+        <InFlightMessages />
+      </Collapsible>
+      <Collapsible id="measures" title={strings.metrics()}>
+        <MetricsTable />
+      </Collapsible>
+      <Collapsible id="story" title={strings.recentEvents()}>
+        <RecentEvents />
+      </Collapsible>
+    </>
+  )
+}

@@ -1,0 +1,84 @@
+import type { Player } from '../../../runtime/player/player.ts'
+import { getStopKey, getActiveStops } from '../../../runtime/player/stops.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { Section } from '../../../ui/components/Section.tsx'
+import { withNonBreakingOperators } from '../../../ui/browser/non-breaking-spaces.ts'
+import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { outcomeOf, quoted } from '../../lesson/outcome.ts'
+import { MomentList } from './MomentList.tsx'
+import { strings } from './strings.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import { getCues } from '../../../runtime/player/pace.ts'
+
+/** Summarizes an authored run once it has ended, and shows whether the learner's prediction was right. */
+export function RunRecap() {
+  const { moments, guess } = usePlayerSelector(getRecap)
+  if (moments.length === 0) return null
+  return (
+    <Section title={strings.whatHappened()}>
+      <MomentList moments={moments} />
+      {guess && (
+        <p
+          className={`mt-3 rounded-card px-4 py-3 font-semibold ${guess.isRight ? 'bg-committed-soft' : 'border border-border'}`}
+        >
+          {guess.isRight && (
+            <span aria-hidden="true" className="float-end text-committed">
+              ✓
+            </span>
+          )}
+          {guess.text}
+        </p>
+      )}
+    </Section>
+  )
+}
+
+function getRecap(player: Player) {
+  const { plan } = player.run()
+  if (player.getState().at < plan.endsAt) return { moments: [], guess: undefined }
+  return {
+    moments: selectKeyCues(plan).map(({ at, text, isBroken: isViolation }) => ({
+      key: String(at),
+      at,
+      text: withNonBreakingOperators(translate(text)),
+      isViolation,
+    })),
+    guess: getGuess(player),
+  }
+}
+
+function getGuess(player: Player) {
+  const { answers } = player.session()
+  const stop = getActiveStops(player.run().plan).find(
+    (candidate) => candidate.options && typeof answers.get(getStopKey(candidate)) === 'number',
+  )
+  const answer = stop && answers.get(getStopKey(stop))
+  if (!stop || answer === undefined) return undefined
+  const { said: chosen, right: correct } = outcomeOf({ stop, answer })
+  if (!chosen || !correct) return undefined
+  const isRight = chosen.right === true
+  return {
+    isRight,
+    text: isRight
+      ? strings.guessRight()
+      : strings.guessWrong({ said: quoted(chosen).answer, right: quoted(correct).answer }),
+  }
+}
+
+const MAX_CUES = 7
+
+/**
+ * Returns the most important caption cues in time order. Priority: violations, then scripted interventions, then the
+ * cue shown at the question, then the rest.
+ */
+function selectKeyCues(plan: Plan) {
+  const cues = getCues(plan)
+  const scriptTimes = new Set<Micros>(plan.script.map(({ atMs }) => msToMicros(atMs)))
+  const askedAt = (plan.scenario.stops ?? []).find(({ ask }) => ask !== undefined)?.when
+  const questionCue = typeof askedAt === 'number' ? cues.findLast(({ at }) => at <= msToMicros(askedAt)) : undefined
+  const weight = (cue: (typeof cues)[number]): number =>
+    cue.isBroken ? 3 : scriptTimes.has(cue.at) ? 2 : cue === questionCue ? 1 : 0
+  const selected = new Set(cues.toSorted((a, b) => weight(b) - weight(a)).slice(0, MAX_CUES))
+  return cues.filter((cue) => selected.has(cue))
+}

@@ -1,0 +1,105 @@
+import type { WriteDurability } from '../../../core/checkers/write-status.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { getHiddenNodes } from '../../../runtime/player/spoilers.ts'
+import type { Collection, ItemState } from '../../../core/engine/visuals.ts'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { getVisuals, getCollections } from '../../../view-model/scene/protocol-view-cache.ts'
+import { formatRequest } from '../../../view-model/scene/format-requests.ts'
+import { formatRequestRange } from './request-groups.ts'
+import { isRecentRequest } from './visible-rows.ts'
+import { isAskingQuestion } from '../../../ui/state/is-asking-question.ts'
+import { strings } from './strings.ts'
+
+/** Consecutive writes that are stored on the same servers, in the same state on each. */
+export interface WriteSpan {
+  /** The id of the last write. */
+  readonly op: string
+  readonly ops: readonly string[]
+  readonly text: string
+  readonly fate: WriteDurability['fate']
+}
+
+export interface ReplicaRow {
+  readonly id: string
+  readonly name: string
+  readonly isDown: boolean
+  /** The state of each span on this replica; `undefined` if the replica does not have the span. */
+  readonly states: readonly (ItemState | undefined)[]
+}
+
+export interface ReplicaWrites {
+  readonly spans: readonly WriteSpan[]
+  readonly replicas: readonly ReplicaRow[]
+}
+
+interface MutableSpan extends WriteSpan {
+  readonly texts: string[]
+  readonly ops: string[]
+  readonly states: ReplicaRow['states']
+}
+
+/** Returns which server stores which client writes, or `undefined` if the servers have no log. */
+export function getReplicaWrites(player: Player): ReplicaWrites | undefined {
+  const run = player.run()
+  const { plan } = run
+  const servers = player.world().nodes.flatMap(({ state, client }) => (client ? [] : [state]))
+  const hidden = getHiddenNodes(player)
+  const visible = servers.filter(({ id }) => !hidden.nodes.has(id))
+  const hasLog = servers.some((node) =>
+    getCollections(plan.protocol, node).some(({ key, items }) => key === 'log' && items.length > 0),
+  )
+  if (!hasLog) return undefined
+  const statuses = run.writeStatusesAt(player.getState().moment)
+  const logs = visible.map((node) => ({ node, byOp: getItemStates(getCollections(plan.protocol, node)) }))
+  // Writes to different shards have no common order, so a span need not be consecutive.
+  const isSharded = servers.some((node) =>
+    getVisuals(plan.protocol, node).some((visual) => visual.is === 'tie' && visual.as === 'part'),
+  )
+  const spans: MutableSpan[] = []
+  for (const { op, calledAt } of player.world().operations) {
+    const durability = statuses.get(op.id)
+    if (!durability || durability.liveOn.length + durability.inactiveOn.length === 0) continue
+    // Hide the at-risk status while a question is pending, because it could reveal the answer.
+    const fate = durability.fate === 'atRisk' && isAskingQuestion(player) ? 'kept' : durability.fate
+    const states = logs.map(({ node, byOp }): ItemState | undefined => {
+      if (!durability.liveOn.includes(node.id) && !durability.inactiveOn.includes(node.id)) return undefined
+      return byOp.get(op.id) ?? (durability.liveOn.includes(node.id) || node.up === 'down' ? 'plain' : 'out')
+    })
+    const match = (isSharded ? spans : spans.slice(-1)).find(
+      (span) => span.fate === fate && span.states.join() === states.join(),
+    )
+    if (isRecentRequest(calledAt, player) && !match) continue
+    const text = formatRequest(op, plan)
+    if (match) {
+      match.texts.push(text)
+      match.ops.push(op.id)
+    } else spans.push({ op: op.id, ops: [op.id], text, texts: [text], fate, states })
+  }
+  return {
+    spans: spans.map(({ ops, texts, fate }) => ({ op: ops.at(-1) ?? '', ops, text: formatSpan(texts), fate })),
+    replicas: visible.map(({ id, up }, index) => ({
+      id,
+      name: getNodeName(plan, id),
+      isDown: up === 'down',
+      states: spans.map(({ states }) => states[index]),
+    })),
+  }
+}
+
+/** Maps operation ids to item states. As on the stage, the first collection that contains an operation wins. */
+const getItemStates = (collections: readonly Collection[]): ReadonlyMap<string, ItemState> =>
+  new Map(
+    collections
+      .toReversed()
+      .flatMap(({ items }) =>
+        items.flatMap(({ op, state = 'plain' }) => (op === undefined ? [] : [[op, state] as const])),
+      ),
+  )
+
+const MAX_LABEL_LENGTH = 16
+
+/** Formats the writes as a range, or as a count if the range is too long (e.g. with several clients). */
+function formatSpan(texts: readonly string[]): string {
+  const text = formatRequestRange(texts)
+  return text.length > MAX_LABEL_LENGTH && texts.length > 1 ? strings.writes({ count: texts.length }) : text
+}

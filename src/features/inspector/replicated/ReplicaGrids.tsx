@@ -1,0 +1,273 @@
+import { Section } from '../../../ui/components/Section.tsx'
+import { usePlayerSelector, usePlayer } from '../../../ui/state/usePlayer.ts'
+import { getReplicaMatrices, type WriteRisk, type MatrixNode } from './replica-matrices.ts'
+import { useRef, useEffect, type RefObject, useState } from 'react'
+import { getNodeName } from '../../../view-model/scene/display-names.ts'
+import { useUi, type Selection } from '../../../ui/state/ui-store.ts'
+import type { MatrixColumn, ReplicaMatrix } from './build-matrix.ts'
+import { useGridNavigation } from './useGridNavigation.ts'
+import { strings } from './strings.ts'
+import { type Item, getItemContent } from '../../../core/engine/visuals.ts'
+import { replaceIdsWithNames } from '../../../view-model/scene/protocol-view-cache.ts'
+import { translate } from '../../../lib/i18n.ts'
+
+/** Shows one grid per collection, comparing its contents across nodes. Empty collections are omitted. */
+export function ReplicaGrids() {
+  const { matrices, ...common } = usePlayerSelector(getReplicaMatrices)
+  return matrices.map(({ title, ...matrix }) => (
+    <Section key={title} title={title}>
+      <Grid label={title} matrix={matrix} {...common} />
+    </Section>
+  ))
+}
+
+interface GridProps {
+  readonly label: string
+  readonly matrix: ReplicaMatrix
+  readonly nodes: readonly MatrixNode[]
+  readonly atRiskWrites: Readonly<Record<string, WriteRisk>>
+}
+
+/**
+ * Renders a matrix as an ARIA grid: one tab stop, arrow keys to move, Enter or Space to select a cell's node or
+ * operation. Always left to right, also in right-to-left languages.
+ */
+function Grid({ label, matrix, nodes, atRiskWrites }: GridProps) {
+  const { columns, rows, hiddenCount, isLog } = matrix
+  const { plan } = usePlayer().run()
+  const getName = (id: string) => getNodeName(plan, id)
+  const selection = useUi((ui) => ui.selection)
+  const select = useUi((ui) => ui.select)
+  const pane = useRef<HTMLDivElement>(null)
+  const toggle = (kind: 'node' | 'op', id: string | undefined) => {
+    if (id === undefined) return
+    const isSelected = selection?.kind === kind && selection.id === id
+    select(isSelected ? null : { kind, id })
+  }
+  const { from, to, abovePx, belowPx, onScroll } = useRowWindow(pane, rows.length)
+  const visibleRows = rows.slice(from, to)
+  const { body, active, handlers } = useGridNavigation(
+    visibleRows.map(({ id }) => id),
+    columns.map(({ name }) => name),
+    ({ row, column }) =>
+      column < 0 ? toggle('node', visibleRows[row]?.id) : toggle('op', visibleRows[row]?.cells[column]?.op),
+    onScroll,
+  )
+
+  // New log entries appear at the end, so keep the last column visible.
+  useScrollToCell(pane, 'thead th:last-of-type', isLog ? columns.at(-1)?.name : undefined)
+  useScrollToCell(pane, 'td[aria-selected=true]', selection?.kind === 'op' ? selection.id : undefined)
+
+  const activeItem = active && visibleRows[active.row]?.cells[active.column]
+  return (
+    <>
+      <div
+        ref={pane}
+        onScroll={onScroll}
+        dir="ltr"
+        className="relative -mx-2 max-h-[min(28rem,60dvh)] scroll-ps-32 scroll-pt-8 overflow-auto"
+      >
+        {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- HTML has no grid element */}
+        <table role="grid" aria-label={label} aria-rowcount={rows.length + 1} {...handlers}>
+          <thead>
+            <tr className="text-13 text-muted">
+              <td className="sticky start-0 top-0 z-20 bg-panel px-2 whitespace-nowrap">
+                {hiddenCount > 0 && (isLog ? strings.earlier : strings.more)({ count: hiddenCount })}
+              </td>
+              {columns.map((column) => (
+                <ColumnHeader key={column.name} {...column} />
+              ))}
+            </tr>
+          </thead>
+          <Spacer heightPx={abovePx} />
+          <tbody ref={body}>
+            {visibleRows.map(({ id, isLocal, cells }, row) => (
+              <GridRow
+                key={id}
+                index={from + row}
+                node={nodes[from + row]}
+                cells={cells}
+                isLocal={isLocal}
+                columns={columns}
+                atRiskWrites={atRiskWrites}
+                getName={getName}
+                selection={selection}
+                active={active ? (active.row === row ? active.column : undefined) : row === 0 ? -1 : undefined}
+              />
+            ))}
+          </tbody>
+          <Spacer heightPx={belowPx} />
+        </table>
+      </div>
+      {activeItem && (
+        <p className="mt-1 text-14">
+          {strings.onNode({
+            node: nodes[from + active.row]?.name ?? '',
+            title: describeReplicaCell(activeItem, atRiskWrites, getName),
+          })}
+        </p>
+      )}
+    </>
+  )
+}
+
+function ColumnHeader({ name, differs }: MatrixColumn) {
+  return (
+    <th
+      scope="col"
+      title={name}
+      className={`sticky top-0 z-10 h-7 max-w-32 truncate bg-panel px-1 ${differs ? 'text-ink' : 'font-normal'}`}
+    >
+      {name}
+      {differs && (
+        <>
+          <span aria-hidden="true" className="ms-1">
+            ≠
+          </span>
+          <span className="sr-only"> {strings.differs()}</span>
+        </>
+      )}
+    </th>
+  )
+}
+
+/** Fills the height of the rows that are not rendered. */
+function Spacer({ heightPx }: { heightPx: number }) {
+  if (heightPx === 0) return null
+  return (
+    <tbody aria-hidden="true">
+      <tr style={{ height: heightPx }} />
+    </tbody>
+  )
+}
+
+/** Scrolls the pane horizontally to the matching cell when `trigger` changes, unless the focus is inside the pane. */
+function useScrollToCell(pane: RefObject<HTMLElement | null>, selector: string, trigger: string | undefined): void {
+  useEffect(() => {
+    const cell = pane.current?.querySelector(selector)
+    if (trigger === undefined || !pane.current || !cell || pane.current.contains(document.activeElement)) return
+    const { left, right } = pane.current.getBoundingClientRect()
+    const box = cell.getBoundingClientRect()
+    const start = left + parseFloat(getComputedStyle(pane.current).scrollPaddingInlineStart)
+    if (box.right > right) pane.current.scrollBy({ left: box.right - right })
+    else if (box.left < start) pane.current.scrollBy({ left: box.left - start })
+  }, [pane, selector, trigger])
+}
+
+const ROW_PX = 44
+/** The 10 rows that fit in the pane, plus 3 above and 3 below for scrolling and keyboard navigation. */
+const WINDOW_ROWS = 16
+const OVERSCAN_ROWS = 3
+
+/** Virtualizes the rows. Rendering 50 nodes with growing logs would take a whole frame, eight times a second. */
+function useRowWindow(pane: RefObject<HTMLElement | null>, rowCount: number) {
+  const [first, setFirst] = useState(0)
+  const from = Math.max(0, Math.min(first, rowCount - WINDOW_ROWS))
+  const to = Math.min(rowCount, from + WINDOW_ROWS)
+  return {
+    from,
+    to,
+    abovePx: from * ROW_PX,
+    belowPx: (rowCount - to) * ROW_PX,
+    onScroll: () => setFirst(Math.floor((pane.current?.scrollTop ?? 0) / ROW_PX) - OVERSCAN_ROWS),
+  }
+}
+
+interface GridRowProps {
+  /** The index among all data rows, including those that are not rendered. */
+  readonly index: number
+  readonly node: MatrixNode | undefined
+  readonly cells: readonly (Item | null)[]
+  /** Whether the items are node-local, so that empty cells are not shown as gaps. */
+  readonly isLocal: boolean
+  readonly columns: readonly MatrixColumn[]
+  readonly atRiskWrites: Readonly<Record<string, WriteRisk>>
+  readonly getName: (id: string) => string
+  readonly selection: Selection | null
+  /** The column that is the tab stop: -1 for the row header, `undefined` if the tab stop is in another row. */
+  readonly active: number | undefined
+}
+
+function GridRow(props: GridRowProps) {
+  const { index, node, cells, isLocal, columns, atRiskWrites, getName, selection, active } = props
+  if (!node) return null
+  const isSelected = selection?.kind === 'node' && selection.id === node.id
+  const selectedOp = selection?.kind === 'op' ? selection.id : undefined
+  const tabIndexOf = (column: number) => (active === column ? 0 : -1)
+  return (
+    <tr aria-rowindex={index + 2} className={isSelected ? 'bg-line' : ''}>
+      <th
+        scope="row"
+        tabIndex={tabIndexOf(-1)}
+        aria-selected={isSelected}
+        className={`sticky start-0 z-10 h-11 cursor-pointer px-2 text-start whitespace-nowrap -outline-offset-2 ${isSelected ? 'bg-line' : 'bg-panel'}`}
+      >
+        {node.name}
+        <span className="ms-2.5 inline-block min-w-7 text-14 font-normal text-muted">{node.status}</span>
+      </th>
+      {columns.map(({ name, hasContent }, column) => {
+        const cell = cells[column]
+        const isOpSelected = selectedOp !== undefined && cell?.op === selectedOp
+        return (
+          <td
+            key={name}
+            tabIndex={tabIndexOf(column)}
+            aria-label={
+              cell
+                ? describeReplicaCell(cell, atRiskWrites, getName)
+                : hasContent && !isLocal
+                  ? strings.missingCell()
+                  : strings.emptyCell()
+            }
+            title={cell ? describeReplicaCell(cell, atRiskWrites, getName) : undefined}
+            aria-selected={cell?.op === undefined ? undefined : isOpSelected}
+            className={`h-11 min-w-11 px-[3px] text-center -outline-offset-2 ${cell?.op === undefined ? '' : 'cursor-pointer'}`}
+          >
+            {cell ? (
+              <span className={getCellClass(cell, atRiskWrites, isOpSelected)}>
+                <span>{formatReplicaCell(cell, getName) || '–'}</span>
+              </span>
+            ) : (
+              hasContent &&
+              !isLocal && <span className="inline-block w-4 border-t-[1.5px] border-border align-middle" />
+            )}
+          </td>
+        )
+      })}
+    </tr>
+  )
+}
+
+function getCellClass(
+  { state = 'plain', op }: Item,
+  atRiskWrites: GridRowProps['atRiskWrites'],
+  isOpSelected: boolean,
+): string {
+  const isAtRisk = op !== undefined && atRiskWrites[op] !== undefined
+  const ring = isOpSelected ? 'outline-2 outline-offset-1 outline-ink' : ''
+  return `cell cell-${state} ${isAtRisk ? 'cell-endangered' : ''} ${ring} inline-flex w-full items-center justify-center`
+}
+
+/** Describes a cell's item, adding a warning if it is an acknowledged write that is at risk or lost. */
+export function describeReplicaCell(
+  { description, text, op }: Item,
+  atRiskWrites: Readonly<Record<string, WriteRisk>>,
+  getName: (id: string) => string,
+): string {
+  const risk = op === undefined ? undefined : atRiskWrites[op]
+  const title = replaceIdsWithNames(translate(description ?? text), getName)
+  return risk ? strings[risk]({ title }) : title
+}
+
+const MAX_CELL_LENGTH = 14
+
+/** Keeps the end of a long text, where the newest values are. */
+const truncateStart = (text: string): string =>
+  text.length > MAX_CELL_LENGTH ? `…${text.slice(1 - MAX_CELL_LENGTH)}` : text
+
+/** Returns the short text of a cell. Includes the version unless the column is a log index. */
+export function formatReplicaCell({ version, ...cell }: Item, getName: (id: string) => string): string {
+  const text = truncateStart(replaceIdsWithNames(cell.text, getName))
+  if (typeof cell.at === 'number' || version === undefined) return text
+  return getItemContent({ ...cell, text, version: replaceIdsWithNames(version, getName) })
+}
