@@ -6,7 +6,7 @@ import { App } from './app/App.tsx'
 import { rememberLeft, slotLeft, givenBefore } from './features/saved-work/last-session.ts'
 import { linkInside } from './features/saved-work/offline/linkInside.ts'
 import { compareWithShared, complain } from './features/share/open.ts'
-import { openLinked } from './features/lecture/open-link.ts'
+import { openRunOrLectureLink } from './features/lecture/open-any-link.ts'
 import { isTraceLink } from './features/trace-viewer/store.ts'
 import { visited } from './features/onboarding/visited.ts'
 import { openWorkshop } from './features/workshop/enter.ts'
@@ -43,7 +43,7 @@ async function openAddress(): Promise<Workspace> {
       return await openAsked(scenario, query.get('variant') ?? undefined)
     }
     if (!hasLink && rung !== null) return await openWorkshop(rung)
-    const work = await vouched(await openLinked(hash), query.get('figure-of'))
+    const work = await vouched(await openRunOrLectureLink(hash), query.get('figure-of'))
     // Whoever loads it again knows already.
     if (!before) void compareWithShared(work)
     return work
@@ -93,7 +93,8 @@ async function page(): Promise<ReactNode> {
   const isEmbedded = query.get('embed') === '1'
   if (isEmbedded) return (await import('./app/embedded-page.tsx')).embeddedPage(location)
   const work = await openAddress()
-  if (before?.going) await (await import('./features/lecture/playback/sync.ts')).standAgain(work, before.going)
+  if (before?.going)
+    await (await import('./features/lecture/playback/sync.ts')).restoreLecturePosition(work, before.going)
   return <App first={work} />
 }
 

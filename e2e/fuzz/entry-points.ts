@@ -5,8 +5,8 @@ import { createHash } from 'node:crypto'
 import { HistoryCheckSession } from '../../src/features/history-checker/check-session.ts'
 import { readText as readTyped } from '../../src/features/scenario-editor/text/read.ts'
 import { hintIn } from '../../src/features/scenario-editor/text/hint.ts'
-import { readLectureFile } from '../../src/features/lecture/file.ts'
-import { playedIn } from '../../src/features/lecture/part-info.ts'
+import { readLectureFile } from '../../src/features/lecture/lecture-file.ts'
+import { loadPartScenario } from '../../src/features/lecture/part-info.ts'
 import { isLecture, isOurs } from '../../src/features/saved-work/file.ts'
 import { openNamed, openText } from '../../src/features/saved-work/unpack.ts'
 import { packWork } from '../../src/features/saved-work/pack.ts'
@@ -185,7 +185,7 @@ const linkDoor: EntryPoint = {
     const lecture = decodeLecture(text)
     await breathe()
     for (const part of lecture.parts.slice(0, 3)) {
-      const { scenario, words } = await playedIn(part)
+      const { scenario, authored: words } = await loadPartScenario(part)
       const run = Run.create(scenario, await loadProtocolFor(scenario), words)
       await breathe()
       if (part.run !== undefined) await look(await openSharedLink(part.run), breathe)

@@ -11,9 +11,9 @@ import { LiveRegion } from '../ui/live-region/LiveRegion.tsx'
 import { TargetMenu } from '../ui/stage/menu/TargetMenu.tsx'
 import { keepForOffline, tellReplaced } from '../features/saved-work/offline/offline.ts'
 import { keepProgress, listenToOtherTabs } from '../features/lesson/progress/store.ts'
-import { keepStanding } from '../features/lecture/playback/sync.ts'
-import { follow } from '../features/lecture/playback/follow.ts'
-import { putInto, turn } from '../features/lecture/playback/navigate.ts'
+import { persistLecturePosition } from '../features/lecture/playback/sync.ts'
+import { trackSlide } from '../features/lecture/playback/track-slide.ts'
+import { createWorkspaceSwitcher, stepLecture } from '../features/lecture/playback/navigate.ts'
 import { useAutosave } from '../features/saved-work/useAutosave.ts'
 import { syncUrl, listenForLinks } from './url-sync.ts'
 import { useUi } from '../ui/state/ui-store.ts'
@@ -39,11 +39,14 @@ export function GlobalEffects() {
   useEffect(keepForOffline, [])
   useEffect(tellReplaced, [])
   useEffect(listenToOtherTabs, [])
-  useEffect(() => follow(work), [work])
-  useEffect(() => keepStanding(work), [work])
+  useEffect(() => trackSlide(work), [work])
+  useEffect(() => persistLecturePosition(work), [work])
   useEffect(() => keepProgress(work), [work])
   useEffect(() => keepNarration(work), [work])
-  useEffect(() => listenToKeys(work.player, (by) => void turn(work, putInto(work, opener), by)), [work, opener])
+  useEffect(
+    () => listenToKeys(work.player, (by) => void stepLecture(work, createWorkspaceSwitcher(work, opener), by)),
+    [work, opener],
+  )
   useEffect(() => syncUrl(work), [work])
   useEffect(() => {
     if (work.notice) useUi.getState().setNotice(work.notice)

@@ -4,8 +4,8 @@ import { Button } from '../ui/components/Button.tsx'
 import { Icon } from '../ui/components/Icon.tsx'
 import { OpenerContext, useWorkspace } from '../ui/state/usePlayer.ts'
 import type { LecturePart } from '../runtime/lecture/lecture.ts'
-import { useTitle } from '../features/lecture/part-info.ts'
-import { goToPart, putInto } from '../features/lecture/playback/navigate.ts'
+import { usePartTitle } from '../features/lecture/part-info.ts'
+import { goToLecturePart, createWorkspaceSwitcher } from '../features/lecture/playback/navigate.ts'
 import { isLecturePart, useLecturePosition } from '../ui/state/lecture-position.ts'
 import { anomalies, showAnomalies } from '../features/library/anomalies/grid.ts'
 import { tryIt } from '../features/lesson/attempt.ts'
@@ -50,7 +50,10 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
             <Way name={strings.next()} what={translate(next.title)} onClick={() => void opener?.preset(next.id)} />
           )}
           {nextPart && opener && (
-            <NextPart part={nextPart} onClick={() => void goToPart(lecture, place + 1, putInto(work, opener))} />
+            <NextPart
+              part={nextPart}
+              onClick={() => void goToLecturePart(lecture, place + 1, createWorkspaceSwitcher(work, opener))}
+            />
           )}
           {!opener && <GoOnInFull fix={fix?.title} />}
         </div>
@@ -105,7 +108,7 @@ const Way = ({ name, what, isFix = false, onClick }: WayProps) => (
 
 /** At the end of a part of a lecture, the way to the next. */
 function NextPart({ part, onClick }: { part: LecturePart; onClick: () => void }) {
-  return <Way name={strings.next()} what={useTitle(part)} onClick={onClick} />
+  return <Way name={strings.next()} what={usePartTitle(part)} onClick={onClick} />
 }
 
 /** Within another page: what a lesson goes on with needs the whole one. */

@@ -5,7 +5,7 @@ import { decodeRunLink } from '../runtime/share-link/run-link.ts'
 import { MAX_CONVENIENT_LINK_LENGTH } from '../runtime/share-link/share-run.ts'
 import { toStandaloneScenario } from '../core/engine/parse-scenario.ts'
 import { toPortableRun } from '../runtime/player/stops.ts'
-import { openPart } from '../features/lecture/open-part.ts'
+import { openLecturePart } from '../features/lecture/open-part.ts'
 import { changeSetting } from '../features/inspector/settings/change-setting.ts'
 import { packWork } from '../features/saved-work/pack.ts'
 import { openText, openWork } from '../features/saved-work/unpack.ts'
@@ -109,7 +109,7 @@ const listed = ({ player }: Workspace) => listStops(player.run()).map(({ stop })
 /** Wherever a run can be taken to. */
 const carriers: Readonly<Record<string, (work: Workspace) => Promise<Workspace>>> = {
   'its link': async (work) => openSharedLink(await linkTo(work)),
-  'a lecture': async (work) => openPart({ run: await linkTo(createRewoundWorkspace(work)) }),
+  'a lecture': async (work) => openLecturePart({ run: await linkTo(createRewoundWorkspace(work)) }),
   'saved work': (work) => openWork(packWork(work), 'slot'),
   'a scenario file': ({ player, isPreset }) =>
     openText(JSON.stringify(toStandaloneScenario(toPortableRun(player.run()), isPreset)), 'demo.json'),

@@ -6,7 +6,7 @@ import { isAbortError } from '../ui/state/long-task.ts'
 import { useUi } from '../ui/state/ui-store.ts'
 import { openDefaultWorkspace, type Workspace } from '../ui/state/workspace.ts'
 import { openAsked } from '../features/library/open-from-url.ts'
-import { openLinked } from '../features/lecture/open-link.ts'
+import { openRunOrLectureLink } from '../features/lecture/open-any-link.ts'
 import { askedOf, type Asked } from '../features/share/embed/url-options.ts'
 import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
 import { TimelinePlace } from './TimelinePlace.tsx'
@@ -44,7 +44,7 @@ export async function embeddedPage({ search, hash }: Location): Promise<ReactNod
 async function opened({ scenario, variant }: Asked, link: string): Promise<Workspace> {
   if (link.length > 1) {
     try {
-      return await openLinked(link)
+      return await openRunOrLectureLink(link)
     } catch (error) {
       const isWrong = error instanceof LinkError || error instanceof ScenarioError
       if (isWrong) useUi.getState().setNotice({ text: translate(error.message), actions: [] })

@@ -74,8 +74,8 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
 }
 
 async function openLectureFile(content: string, name: string): Promise<void> {
-  const { readLectureFile } = await import('../features/lecture/file.ts')
-  const { takeLecture } = await import('../features/lecture/editor/store.ts')
+  const { readLectureFile } = await import('../features/lecture/lecture-file.ts')
+  const { importLecture: takeLecture } = await import('../features/lecture/editor/editor-store.ts')
   try {
     await takeLecture(await readLectureFile(content, name))
   } catch (error) {

@@ -2,7 +2,7 @@ import { useUi } from '../ui/state/ui-store.ts'
 import { isTraceLink } from '../features/trace-viewer/store.ts'
 import { openPreset, type WorkspaceOpener, type Workspace } from '../ui/state/workspace.ts'
 import { compareWithShared, complain } from '../features/share/open.ts'
-import { openLinked } from '../features/lecture/open-link.ts'
+import { openRunOrLectureLink } from '../features/lecture/open-any-link.ts'
 
 /** `present` is what is open now, and `put` replaces it: at once, or after asking where something would be missed. */
 export function openerOf(present: Workspace, put: (work: Workspace) => void): WorkspaceOpener {
@@ -24,7 +24,7 @@ export function openerOf(present: Workspace, put: (work: Workspace) => void): Wo
   }
   const opener: WorkspaceOpener = {
     link: async (text, how) => {
-      if (!isTraceLink(text)) return open(() => openLinked(text), how)
+      if (!isTraceLink(text)) return open(() => openRunOrLectureLink(text), how)
       const { takeTraceLink } = await import('../features/trace-viewer/take.ts')
       await takeTraceLink(text)
     },

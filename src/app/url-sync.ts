@@ -1,5 +1,5 @@
 import { LinkError } from '../runtime/share-link/error.ts'
-import { lectureAddress } from '../features/lecture/address.ts'
+import { getLectureHash } from '../features/lecture/lecture-url.ts'
 import { useLecturePosition } from '../ui/state/lecture-position.ts'
 import { useSaved } from '../features/saved-work/state.ts'
 import { isEventInEditor } from '../ui/browser/is-event-in-editor.ts'
@@ -29,7 +29,7 @@ let written = location.hash
 /** Undefined: too large for an address; the share panel says so, and offers a file. */
 async function nameOf(work: Workspace, linkOf = linkTo): Promise<string | undefined> {
   try {
-    return (await lectureAddress(work)) ?? (await linkOf(work))
+    return (await getLectureHash(work)) ?? (await linkOf(work))
   } catch (error) {
     if (error instanceof LinkError) return undefined
     throw error

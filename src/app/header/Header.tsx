@@ -13,7 +13,7 @@ const ahead = {
   library: () => import('../drawers/LibraryDrawer.tsx'),
   share: () => import('../../features/share/Share.tsx'),
 }
-const PlaceHere = lazyComponent(() => import('../../features/lecture/playback/LecturePosition.tsx'), 'PlaceHere')
+const PlaceHere = lazyComponent(() => import('../../features/lecture/playback/LectureMenu.tsx'), 'MainLectureMenu')
 const StoryOrYours = lazyComponent(
   () => import('../../features/lesson/counterfactual/StoryOrYours.tsx'),
   'StoryOrYours',

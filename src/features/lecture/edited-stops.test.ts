@@ -3,61 +3,61 @@ import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { RunEntry } from '../../runtime/player/run-list.ts'
 import { openPreset, type Workspace } from '../../ui/state/workspace.ts'
 import { tell } from '../lesson/progress/store.ts'
-import { openPart } from './open-part.ts'
+import { openLecturePart } from './open-part.ts'
 import { keepNarration } from '../lesson/store.ts'
 import { isRetold } from '../lesson/retold.ts'
 
 afterEach(() => tell('fading'))
 
-const shownIn = ({ player }: Workspace): RunEntry => {
+const getShownEntry = ({ player }: Workspace): RunEntry => {
   const { runs, shown } = player.getState()
   return runs[shown] as RunEntry
 }
 
-describe('a scenario as it comes, and each of its variants, is told as it is', () => {
+describe('unedited scenarios and variants have no custom annotations', () => {
   test.each(scenarioIds)('%s', async (id) => {
     const { variants = [] } = await loadScenario(id)
-    for (const variant of [undefined, ...variants.map((each) => each.id)]) {
-      const work = await openPreset(id, variant)
-      expect(isRetold(shownIn(work), work.origin)).toBe(false)
+    for (const variant of [undefined, ...variants.map((item) => item.id)]) {
+      const workspace = await openPreset(id, variant)
+      expect(isRetold(getShownEntry(workspace), workspace.origin)).toBe(false)
     }
   })
 })
 
 test.each([
-  ['a stop more', [{ when: 1000, say: 'Look.' }]],
-  ['no stop at all', []],
-])('%s: it is told otherwise', async (_, stops) => {
-  const work = await openPreset('E1')
-  work.player.annotate({ stops })
-  expect(isRetold(shownIn(work), work.origin)).toBe(true)
+  ['an added stop', [{ when: 1000, say: 'Look.' }]],
+  ['no stops', []],
+])('%s counts as a custom annotation', async (_, stops) => {
+  const workspace = await openPreset('E1')
+  workspace.player.annotate({ stops })
+  expect(isRetold(getShownEntry(workspace), workspace.origin)).toBe(true)
 })
 
-test('a stop that was moved: it is told otherwise; with another note for the lecturer it is not', async () => {
-  const work = await openPreset('E1')
-  const [first, second] = work.origin.stops ?? []
+test('a moved stop counts as a custom annotation, but a speaker note does not', async () => {
+  const workspace = await openPreset('E1')
+  const [first, second] = workspace.origin.stops ?? []
   if (!first || !second) throw new Error('E1 has two stops')
-  work.player.annotate({ stops: [first, { ...second, note: 'Wait for it.' }] })
-  expect(isRetold(shownIn(work), work.origin)).toBe(false)
-  work.player.annotate({ stops: [{ ...first, when: 2000 }, second] })
-  expect(isRetold(shownIn(work), work.origin)).toBe(true)
+  workspace.player.annotate({ stops: [first, { ...second, note: 'Wait for it.' }] })
+  expect(isRetold(getShownEntry(workspace), workspace.origin)).toBe(false)
+  workspace.player.annotate({ stops: [{ ...first, when: 2000 }, second] })
+  expect(isRetold(getShownEntry(workspace), workspace.origin)).toBe(true)
 })
 
-test('what somebody has prepared waits at each stop, question or not, whatever the learner wants told of lessons', async () => {
+test('pauses at every stop of an annotated run, whatever the narration setting', async () => {
   tell('none')
-  const work = await openPreset('E1')
-  const stop = keepNarration(work)
-  expect(work.player.getState().narration).toBe('none')
-  work.player.annotate({ stops: [{ when: 1000, say: 'Look.' }] })
-  expect(work.player.getState().narration).toBe('each')
-  work.player.undo()
-  expect(work.player.getState().narration).toBe('none')
-  stop()
+  const workspace = await openPreset('E1')
+  const unsubscribe = keepNarration(workspace)
+  expect(workspace.player.getState().narration).toBe('none')
+  workspace.player.annotate({ stops: [{ when: 1000, say: 'Look.' }] })
+  expect(workspace.player.getState().narration).toBe('each')
+  workspace.player.undo()
+  expect(workspace.player.getState().narration).toBe('none')
+  unsubscribe()
 })
 
-test('so does a part of a lecture', async () => {
+test('pauses at every stop of a lecture part, whatever the narration setting', async () => {
   tell('none')
-  const work = await openPart({ scenario: 'E1' })
-  keepNarration(work)()
-  expect(work.player.getState().narration).toBe('each')
+  const workspace = await openLecturePart({ scenario: 'E1' })
+  keepNarration(workspace)()
+  expect(workspace.player.getState().narration).toBe('each')
 })

@@ -5,8 +5,8 @@ import { encodeBundle } from '../../runtime/share-link/bundle.ts'
 import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
 import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { readLectureFile } from './file.ts'
-import { openParcel } from './open-bundle.ts'
+import { readLectureFile } from './lecture-file.ts'
+import { openLinkBundle } from './open-bundle.ts'
 
 vi.setConfig({ testTimeout: 30_000 })
 
@@ -20,7 +20,7 @@ test('a lecture part with a range of stops and an endless run is rejected', asyn
 })
 
 test('a lecture link with 1,500 runs is rejected before the runs are decoded', async () => {
-  await expect(openParcel(readFixture('lecture-1500-runs.txt'))).rejects.toThrow('more than 100 runs')
+  await expect(openLinkBundle(readFixture('lecture-1500-runs.txt'))).rejects.toThrow('more than 100 runs')
 })
 
 test('the size limit of a link applies to the sum of its deflated parts', async () => {
@@ -35,9 +35,9 @@ test('all parts of a lecture share one progress bar, and Cancel stops them', asy
   const run = encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'AAAA' })
   const file = JSON.stringify({ lecture: 1, title: 'A', parts: Array.from({ length: 10 }, () => ({ run })) })
   const tasks = new Set<unknown>()
-  const unsubscribe = useUi.subscribe(({ longTask: waiting }) => {
-    if (waiting) tasks.add(waiting.cancel)
-    if ((waiting?.progress ?? 0) >= 0.3) waiting?.cancel()
+  const unsubscribe = useUi.subscribe(({ longTask }) => {
+    if (longTask) tasks.add(longTask.cancel)
+    if ((longTask?.progress ?? 0) >= 0.3) longTask?.cancel()
   })
   await expect(readLectureFile(file, 'a.json')).rejects.toSatisfy(isAbortError)
   unsubscribe()

@@ -4,40 +4,43 @@ import { decodeLectureInSteps, encodeLecture, isLectureLink } from '../../runtim
 import { useUi } from '../../ui/state/ui-store.ts'
 import { openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
-import { addressAt, partIn } from './address.ts'
+import { formatLectureHash, parsePartIndex } from './lecture-url.ts'
 import { strings } from './playback/strings.ts'
-import { openIn } from './open-part.ts'
+import { openLectureAt } from './open-part.ts'
 import { useLecturePosition } from '../../ui/state/lecture-position.ts'
-import { tryPart } from './file.ts'
+import { validateLecturePart } from './lecture-file.ts'
 import { yieldToBrowser, forEachWithProgress } from '../../ui/state/time-slicing.ts'
 import { runLongTask } from '../../ui/state/long-task.ts'
 
-/** What a link of version C holds: a run, or a lecture, of which it opens a part. Throws a `LinkError` in words. */
-export async function openParcel(address: string): Promise<Workspace> {
-  if (!isLectureLink(address)) return openSharedLink(address)
-  const lecture = await decodeWithProgress(address)
-  const asked = partIn(address)
-  const place = Math.max(asked, 0)
-  const part = lecture.parts[place]
+/** Opens a link bundle (link format C), which holds a run or a lecture. Throws `LinkError`. */
+export async function openLinkBundle(link: string): Promise<Workspace> {
+  if (!isLectureLink(link)) return openSharedLink(link)
+  const lecture = await decodeWithProgress(link)
+  const requested = parsePartIndex(link)
+  const partIndex = Math.max(requested, 0)
+  const part = lecture.parts[partIndex]
   if (!part) throw new LinkError('The link names a part that its lecture does not have.', REMEDY_COPY_AGAIN)
-  // Whoever comes back to where the lecture stands, as by the browser's Back, finds it as it was.
-  const { lecture: given, part: stands, slide: scene, answers } = useLecturePosition.getState()
-  const isThere = stands === place && given !== null && isSameLecture(given, lecture)
-  const work = await (isThere ? openIn(lecture, place, () => scene ?? 0, answers) : openIn(lecture, place))
-  if (asked < 0) {
+  // Restore the slide and answers when returning to the current part, e.g. with the Back button.
+  const { lecture: current, part: currentPart, slide, answers } = useLecturePosition.getState()
+  const isCurrent = currentPart === partIndex && current !== null && isSameLecture(current, lecture)
+  const workspace = await (isCurrent
+    ? openLectureAt(lecture, partIndex, () => slide ?? 0, answers)
+    : openLectureAt(lecture, partIndex))
+  if (requested < 0) {
     try {
-      await forEachWithProgress(lecture.parts, (each, _, task) => tryPart(each, task))
+      await forEachWithProgress(lecture.parts, (item, _, task) => validateLecturePart(item, task))
     } catch (error) {
       throw toLinkError(error)
     }
-    await (await import('./editor/store.ts')).showSent(lecture)
-  } else if (!part.goal && useUi.getState().theme !== 'projector') return { ...work, ...exerciseIn(lecture) }
-  return work
+    await (await import('./editor/editor-store.ts')).editSharedLecture(lecture)
+  } else if (!part.goal && useUi.getState().theme !== 'projector')
+    return { ...workspace, ...getExerciseNotice(lecture) }
+  return workspace
 }
 
-const decodeWithProgress = (address: string): Promise<Lecture> =>
+const decodeWithProgress = (link: string): Promise<Lecture> =>
   runLongTask(strings.openingLecture(), async (signal, report) => {
-    const steps = decodeLectureInSteps(address)
+    const steps = decodeLectureInSteps(link)
     for (;;) {
       const step = steps.next()
       if (step.done) return step.value
@@ -47,14 +50,14 @@ const decodeWithProgress = (address: string): Promise<Lecture> =>
     }
   })
 
-/** Students hear of their task wherever they begin. The part itself tells it. */
-function exerciseIn(lecture: Lecture): Pick<Workspace, 'notice'> {
-  const place = lecture.parts.findIndex(({ goal }) => goal)
-  const { goal } = lecture.parts[place] ?? {}
+/** Returns a notice that points students to the lecture's first exercise, if there is one. */
+function getExerciseNotice(lecture: Lecture): Pick<Workspace, 'notice'> {
+  const partIndex = lecture.parts.findIndex(({ goal }) => goal)
+  const { goal } = lecture.parts[partIndex] ?? {}
   if (!goal) return {}
-  const go = () => {
-    location.hash = addressAt(encodeLecture(lecture), place)
+  const onClick = () => {
+    location.hash = formatLectureHash(encodeLecture(lecture), partIndex)
   }
-  const text = strings.exerciseAhead({ number: place + 1, goal: translate(goal.say) })
-  return { notice: { text, actions: [{ label: strings.goToExercise(), onClick: go }] } }
+  const text = strings.upcomingExercise({ number: partIndex + 1, goal: translate(goal.say) })
+  return { notice: { text, actions: [{ label: strings.goToExercise(), onClick }] } }
 }

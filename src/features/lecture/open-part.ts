@@ -8,77 +8,77 @@ import { addStory } from '../lesson/counterfactual/story.ts'
 import { addFix, fixBeside } from '../lesson/fix.tsx'
 import { setExercise } from '../lesson/task.ts'
 import { holdAtStops, setLecturePosition, type LecturePosition } from '../../ui/state/lecture-position.ts'
-import { storyOf, storyPlace, tellsOf } from './story.ts'
+import { resolveAuthoredRun, indexOfAuthoredRun, setAuthoredRun } from './authored-run.ts'
 import { recordRunWithProgress } from '../../ui/state/time-slicing.ts'
 import { type LongTaskContext } from '../../ui/state/long-task.ts'
 import { toLinkError } from '../../runtime/share-link/error.ts'
 
-/** Stood still at its first scene. Throws a `LinkError` in words. */
-export async function openPart(part: LecturePart): Promise<Workspace> {
-  const work = await openStory(part)
-  tellsOf(work, work.player.run())
-  holdAtStops(work)
-  if (part.goal) setExercise(work, part.goal, work)
-  showScene(work, scenesIn(work, part)[0])
-  return work
+/** Opens a part, paused at its first slide. Throws `LinkError` with a user-facing message. */
+export async function openLecturePart(part: LecturePart): Promise<Workspace> {
+  const workspace = await openPartRun(part)
+  setAuthoredRun(workspace, workspace.player.run())
+  holdAtStops(workspace)
+  if (part.goal) setExercise(workspace, part.goal, workspace)
+  showSlide(workspace, getPartSlides(workspace, part)[0])
+  return workspace
 }
 
-/** The run of a part, at its beginning. Throws a `LinkError` in words. */
-export const openStory = ({ scenario = '', variant, run }: LecturePart): Promise<Workspace> =>
-  run === undefined ? openPreset(scenario, variant) : openRecorded(run)
+/** Opens a part's run at its start. Throws `LinkError` with a user-facing message. */
+export const openPartRun = ({ scenario = '', variant, run }: LecturePart): Promise<Workspace> =>
+  run === undefined ? openPreset(scenario, variant) : openPartLink(run)
 
-/** Opens the link of a part, and also records the run with the fix if the lecture shows its stops. Throws a `LinkError`. */
-export async function openRecorded(link: string, task?: LongTaskContext): Promise<Workspace> {
-  const work = await openSharedLink(link, task)
-  const fixed = getFixedRun(work.player.run(), work)
+/** Opens a part's link, and also records the fixed run if it has stops to show. Throws `LinkError`. */
+export async function openPartLink(link: string, task?: LongTaskContext): Promise<Workspace> {
+  const workspace = await openSharedLink(link, task)
+  const fixed = getFixedRun(workspace.player.run(), workspace)
   try {
     if (fixed && getActiveStops(fixed.plan).length > 0) await recordRunWithProgress(fixed, task)
   } catch (error) {
     throw toLinkError(error)
   }
-  return work
+  return workspace
 }
 
 /**
- * A part of a lecture, at its first scene, or at the one that `at` chooses with what was answered before. The lecture stands there once
- * the page shows it. Throws a `LinkError` in words.
+ * Opens a part at the slide that `pickSlide` selects, restoring `answers`. The lecture position takes effect once the
+ * workspace is displayed. Throws `LinkError` with a user-facing message.
  */
-export async function openIn(
+export async function openLectureAt(
   lecture: Lecture,
-  place: number,
-  at: (scenes: readonly Slide[]) => number = () => 0,
+  partIndex: number,
+  pickSlide: (slides: readonly Slide[]) => number = () => 0,
   answers: LecturePosition['answers'] = [],
 ): Promise<Workspace> {
-  const part = lecture.parts[place]
-  if (!part) throw new RangeError(`there is no part ${place}`)
-  const work = await openPart(part)
-  const scenes = scenesIn(work, part)
-  const scene = at(scenes)
-  if (scene !== 0) showScene(work, scenes[scene], answers)
-  setLecturePosition({ lecture, part: place, slide: scene, answers }, work)
-  return work
+  const part = lecture.parts[partIndex]
+  if (!part) throw new RangeError(`there is no part ${partIndex}`)
+  const workspace = await openLecturePart(part)
+  const slides = getPartSlides(workspace, part)
+  const slideIndex = pickSlide(slides)
+  if (slideIndex !== 0) showSlide(workspace, slides[slideIndex], answers)
+  setLecturePosition({ lecture, part: partIndex, slide: slideIndex, answers }, workspace)
+  return workspace
 }
 
-export function scenesIn(work: Workspace, part: LecturePart): readonly Slide[] {
-  const story = work.player.getState().runs[storyPlace(work)]?.run ?? storyOf(work)
-  const fixed = getFixedRun(story, work)
+export function getPartSlides(workspace: Workspace, part: LecturePart): readonly Slide[] {
+  const authored = workspace.player.getState().runs[indexOfAuthoredRun(workspace)]?.run ?? resolveAuthoredRun(workspace)
+  const fixed = getFixedRun(authored, workspace)
   return getSlides(
-    locateAllStops(story),
+    locateAllStops(authored),
     fixed && (getActiveStops(fixed.plan).length > 0 ? locateAllStops(fixed) : []),
     part,
   )
 }
 
-/** The story comes back first, where an act took its place. */
-export function showScene(work: Workspace, scene: Slide | undefined, answers?: LecturePosition['answers']): void {
-  if (!scene) return
-  const { player } = work
-  const story = () => storyPlace(work)
-  if (story() < 0) addStory(player, storyOf(work))
+/** Seeks to `slide`, first restoring the authored run if a user edit replaced it. */
+export function showSlide(workspace: Workspace, slide: Slide | undefined, answers?: LecturePosition['answers']): void {
+  if (!slide) return
+  const { player } = workspace
+  const authoredIndex = () => indexOfAuthoredRun(workspace)
+  if (authoredIndex() < 0) addStory(player, resolveAuthoredRun(workspace))
   const session = () => ({ ...player.session(), ...(answers && { answers: new Map(answers) }) })
-  if (!scene.isFixed) return player.setSession(goToSlide(session(), scene, story()), false)
-  player.show(story())
-  if (fixBeside(work) < 0) addFix(work)
-  player.show(story())
-  player.setSession(goToSlide(session(), scene, story(), fixBeside(work)), false)
+  if (!slide.isFixed) return player.setSession(goToSlide(session(), slide, authoredIndex()), false)
+  player.show(authoredIndex())
+  if (fixBeside(workspace) < 0) addFix(workspace)
+  player.show(authoredIndex())
+  player.setSession(goToSlide(session(), slide, authoredIndex(), fixBeside(workspace)), false)
 }

@@ -15,34 +15,33 @@ import { strings } from './playback/strings.ts'
 import { enqueueBackgroundJob, recordRun, createRun } from '../../ui/state/time-slicing.ts'
 import { omit } from '../../lib/omit.ts'
 
-/** What is shown of a part without playing it. */
-export interface About {
-  /** As the scenario has it. */
+export interface PartInfo {
+  /** The scenario's title, untranslated. */
   readonly title: string
-  /** The scenario of the library that it is, or was made of: its picture stands for it. */
+  /** The id of the built-in scenario that the part is based on. Selects the thumbnail. */
   readonly id?: string
-  /** Undefined: not loaded yet. */
+  /** The questions asked at the part's stops. `undefined` until loaded. */
   readonly questions?: readonly string[]
 }
 
-/** For a run that is in no library. */
-const MINUTES = 5
+/** The duration of a part that is not a built-in scenario. */
+const DEFAULT_MINUTES = 5
 
-/** What is planned for a part, or what its scenario takes. */
-export const minutesOf = ({ minutes, scenario = '' }: LecturePart): number =>
-  minutes ?? scenarioCards.get(scenario)?.minutes ?? MINUTES
+/** Returns the part's planned duration, defaulting to its scenario's. */
+export const getPartMinutes = ({ minutes, scenario = '' }: LecturePart): number =>
+  minutes ?? scenarioCards.get(scenario)?.minutes ?? DEFAULT_MINUTES
 
-/** Throws a `ScenarioError` or a `LinkError` for a part that cannot be opened. */
-async function aboutPart(part: LecturePart, signal?: AbortSignal): Promise<About> {
-  const { id, scenario, words } = await playedIn(part)
+/** Loads a part's title and questions. Throws `ScenarioError` or `LinkError` if the part cannot be opened. */
+async function computePartInfo(part: LecturePart, signal?: AbortSignal): Promise<PartInfo> {
+  const { id, scenario, authored } = await loadPartScenario(part)
   const { from = 1, to = Infinity } = part
   const isWhole = from === 1 && to === Infinity
-  let asking = scenario.stops ?? []
-  if (!isWhole || words) {
-    const run = createRun(scenario, await loadProtocolFor(scenario), words)
+  let stops = scenario.stops ?? []
+  if (!isWhole || authored) {
+    const run = createRun(scenario, await loadProtocolFor(scenario), authored)
     // The order of the stops is known only once the run has been simulated.
     if (!isWhole) await recordRun(run, () => signal?.throwIfAborted())
-    asking = isWhole
+    stops = isWhole
       ? getActiveStops(run.plan)
       : locateAllStops(run)
           .slice(from - 1, to)
@@ -51,76 +50,77 @@ async function aboutPart(part: LecturePart, signal?: AbortSignal): Promise<About
   return {
     title: scenario.title,
     ...(id !== undefined && { id }),
-    questions: asking.flatMap(({ ask }) => ask ?? []),
+    questions: stops.flatMap(({ ask }) => ask ?? []),
   }
 }
 
-interface Played {
+interface PartScenario {
   readonly id?: string
   readonly scenario: Scenario
-  /** The run that its words were written for, if that may be another one. */
-  readonly words?: Scenario
+  /** The scenario that the captions were written for, if it may differ from `scenario`. */
+  readonly authored?: Scenario
 }
 
-export async function playedIn({ scenario: id = '', variant, run }: LecturePart): Promise<Played> {
+export async function loadPartScenario({ scenario: id = '', variant, run }: LecturePart): Promise<PartScenario> {
   if (run === undefined) {
     if (!scenarioCards.has(id))
       throw new ScenarioError('scenario', formatValue(id), 'the id of a scenario of the library')
     const origin = await loadScenario(id)
     return { id, scenario: variant === undefined ? origin : applyVariant(origin, variant) }
   }
-  const catalog = { ids: scenarioIds, loadScenario, loadProtocolFor }
-  const { origin, isPreset, scenario, authored: words } = await openShareLink(run, catalog)
-  return { ...(isPreset && { id: origin.id }), scenario, words }
+  const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
+  const { origin, isPreset, scenario, authored } = await openShareLink(run, registry)
+  return { ...(isPreset && { id: origin.id }), scenario, authored }
 }
 
-const known = new Map<string, About | null>()
-const keyOf = ({ scenario, variant, run, from, to }: LecturePart) => JSON.stringify([scenario, variant, run, from, to])
+const infoCache = new Map<string, PartInfo | null>()
+const cacheKey = ({ scenario, variant, run, from, to }: LecturePart) =>
+  JSON.stringify([scenario, variant, run, from, to])
 
-/** Known from then on, so that it is shown at once. Throws as `aboutPart` does. */
-export async function learn(part: LecturePart, signal?: AbortSignal): Promise<LecturePart> {
-  const key = keyOf(part)
-  if (!known.get(key)) known.set(key, await aboutPart(part, signal))
+/** Caches the part's info so that it renders immediately. Throws `ScenarioError` or `LinkError`. */
+export async function preloadPartInfo(part: LecturePart, signal?: AbortSignal): Promise<LecturePart> {
+  const key = cacheKey(part)
+  if (!infoCache.get(key)) infoCache.set(key, await computePartInfo(part, signal))
   return part
 }
 
-/** The scenario of the library whose picture stands for it, as far as it is known. */
-export const pictureOf = (part: LecturePart): string | undefined => part.scenario ?? known.get(keyOf(part))?.id
+/** Returns the id of the scenario whose thumbnail represents the part, if it is known. */
+export const getPartThumbnailId = (part: LecturePart): string | undefined =>
+  part.scenario ?? infoCache.get(cacheKey(part))?.id
 
-/** What is known at once; null for what cannot be opened. */
-export function useAbout(part: LecturePart): About | null | undefined {
-  const key = keyOf(part)
+/** Returns the info available so far and loads the rest. Returns `null` if the part cannot be opened. */
+export function usePartInfo(part: LecturePart): PartInfo | null | undefined {
+  const key = cacheKey(part)
   const [, setLoaded] = useState('')
   useEffect(() => {
-    let isShown = true
+    let isMounted = true
     const load = async () => {
-      if (!isShown) return
+      if (!isMounted) return
       try {
-        if (!known.has(key)) await learn(part)
+        if (!infoCache.has(key)) await preloadPartInfo(part)
       } catch (error) {
         if (!(error instanceof LinkError) && !(error instanceof ScenarioError)) throw error
-        known.set(key, null)
+        infoCache.set(key, null)
       }
       setLoaded(key)
     }
-    if (!known.has(key)) void (part.run === undefined ? load() : enqueueBackgroundJob(load))
+    if (!infoCache.has(key)) void (part.run === undefined ? load() : enqueueBackgroundJob(load))
     return () => {
-      isShown = false
+      isMounted = false
     }
   }, [key, part])
-  return known.has(key) ? known.get(key) : fromShelf(part)
+  return infoCache.has(key) ? infoCache.get(key) : getInfoFromCard(part)
 }
 
-/** What a part is called, in the language of the page. */
-export function useTitle(part: LecturePart): string {
+export function usePartTitle(part: LecturePart): string {
   // The title does not depend on the range of stops, and resolving a range simulates the run.
   const whole = useMemo(() => omit(part, 'from', 'to'), [part])
-  const about = useAbout(known.has(keyOf(part)) ? part : whole)
-  return about === null ? strings.cannotOpen() : translate(about?.title ?? '…')
+  const info = usePartInfo(infoCache.has(cacheKey(part)) ? part : whole)
+  return info === null ? strings.cannotOpen() : translate(info?.title ?? '…')
 }
 
-/** A variant has a title of its own. */
-function fromShelf({ scenario = '', variant }: LecturePart): About | undefined {
+/** Returns a part's info from its scenario card. `undefined` for a variant, whose title differs. */
+function getInfoFromCard({ scenario = '', variant }: LecturePart): PartInfo | undefined {
   const card = variant === undefined ? scenarioCards.get(scenario) : undefined
   return card && { title: card.title, id: card.id }
 }

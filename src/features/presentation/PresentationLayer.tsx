@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { putInto } from '../lecture/playback/navigate.ts'
+import { createWorkspaceSwitcher } from '../lecture/playback/navigate.ts'
 import { useInStep } from './speaker/WindowSync.ts'
 import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
@@ -13,7 +13,7 @@ import './presentation.css'
 import { Modal } from '../../ui/components/FullPageDialog.tsx'
 import { strings } from './strings.ts'
 
-const PlaceHere = lazyComponent(() => import('../lecture/playback/LecturePosition.tsx'), 'PlaceHere')
+const PlaceHere = lazyComponent(() => import('../lecture/playback/LectureMenu.tsx'), 'MainLectureMenu')
 const HallMenu = lazyComponent(() => import('./PresentationMenu.tsx'), 'PresentationMenu')
 
 /** What the audience's page has of a lecture: it is in step with the speaker's window, and what lies over it in a hall. */
@@ -22,7 +22,7 @@ export function PresentationLayer() {
   const opener = useOpener()
   const { lecture, isDark, isSpotlit, isDrawing } = useHall((all) => all)
   const isPresenting = useUi(({ theme }) => theme === 'projector')
-  useInStep(lecture, 'audience', work, putInto(work, opener))
+  useInStep(lecture, 'audience', work, createWorkspaceSwitcher(work, opener))
   return (
     <>
       {isPresenting && <HallMenu />}

@@ -2,7 +2,7 @@ import { useMemo, useState, type ReactNode } from 'react'
 import type { Lecture } from '../../runtime/lecture/lecture.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { useTitle } from '../lecture/part-info.ts'
+import { usePartTitle } from '../lecture/part-info.ts'
 import { linkOfPart, type PartLink } from './shorter.ts'
 import { Poster } from './Poster.tsx'
 import { strings } from './strings.ts'
@@ -80,7 +80,7 @@ function PartRow({ part, number, onChoose }: PartRowProps) {
       >
         <span className="w-6 shrink-0 text-end text-muted tabular-nums">{number}</span>
         <span className="min-w-0">
-          <span className="block font-semibold wrap-anywhere">{useTitle(part)}</span>
+          <span className="block font-semibold wrap-anywhere">{usePartTitle(part)}</span>
           {part.goal && (
             <span className="block text-16 wrap-anywhere">{strings.exercise({ goal: translate(part.goal.say) })}</span>
           )}
@@ -101,7 +101,7 @@ function OfPart({ part, number, made, of, onBack }: OfPartProps) {
   const { goal } = part
   return (
     <Poster
-      title={useTitle(part)}
+      title={usePartTitle(part)}
       made={made}
       about={`${goal ? strings.scanExercise() : strings.scanPart()}${made.isUntold ? ` ${strings.untold()}` : ''}`}
       other="lecture"

@@ -7,7 +7,7 @@ import { useUi } from '../../../ui/state/ui-store.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { ToastBar } from '../../../ui/notifications/ToastBar.tsx'
 import { SubmissionTable } from '../../lecture/exercise/SubmissionTable.tsx'
-import { openHandIns, replaceHandIns, useHandIns } from '../../lecture/exercise/submissions-store.ts'
+import { openSubmissions, replaceSubmissions, useSubmissions } from '../../lecture/exercise/submissions-store.ts'
 import { complain } from '../../share/open.ts'
 import { recountResponses, useRoom } from './room-store.ts'
 import { strings } from './strings.ts'
@@ -38,13 +38,13 @@ export function GradesDialog() {
 function ExerciseGrades({ id, part }: { id: number; part: LecturePart }) {
   const key = `room ${id}`
   const links = useRoom(({ inbox }) => inbox.submissions.get(id))
-  const { rows = [], given: basePlan } = useHandIns(({ all: byPart }) => byPart[key]) ?? {}
+  const { rows = [], basePlan } = useSubmissions(({ byPart }) => byPart[key]) ?? {}
   useEffect(() => {
-    openHandIns({ key, part }).catch(complain)
+    openSubmissions({ key, part }).catch(complain)
   }, [key, part])
   useEffect(() => {
     if (basePlan)
-      replaceHandIns(
+      replaceSubmissions(
         key,
         [...(links?.values() ?? [])].map(({ link }) => link),
       )
@@ -63,7 +63,7 @@ function ExerciseGrades({ id, part }: { id: number; part: LecturePart }) {
       {basePlan && rows.length > 0 && (
         <SubmissionTable
           rows={rows}
-          given={basePlan}
+          basePlan={basePlan}
           drawer="marks"
           onClear={() => (isConfirming ? clear() : setConfirming(true))}
         />

@@ -6,7 +6,7 @@ import { translate } from '../../../lib/i18n.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { CaptionBox } from '../../lesson/caption/CaptionBox.tsx'
-import { putInto, turn } from '../../lecture/playback/navigate.ts'
+import { createWorkspaceSwitcher, stepLecture } from '../../lecture/playback/navigate.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { VoteChart, formatVoteScore, sumVotes } from '../VoteChart.tsx'
 import { formatEpochDay } from '../../../ui/locale/calendar-day.ts'
@@ -35,7 +35,9 @@ export function RoomOverlay() {
   const { asked, isOpen = false } =
     (isVotingEnabled && status !== 'playing' && stop?.at === at && getCurrentQuestion(workspace)) || {}
   const advance = () =>
-    status === 'asking' ? void turn(workspace, putInto(workspace, opener), 1) : workspace.player.continueFromStop()
+    status === 'asking'
+      ? void stepLecture(workspace, createWorkspaceSwitcher(workspace, opener), 1)
+      : workspace.player.continueFromStop()
   useEnterKey(asked && advance)
   // Hide the room code on playback, to give the stage the full width.
   useEffect(() => {

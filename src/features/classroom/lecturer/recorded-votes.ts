@@ -2,7 +2,7 @@ import { hashQuestion } from '../../../runtime/classroom/question.ts'
 import { isSameLecture, type Lecture, type RecordedVotes } from '../../../runtime/lecture/lecture.ts'
 import { getRecordedVotes, withoutRecordedVotes, withRecordedVotes } from '../../../runtime/lecture/votes.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { keepLecture, refreshLectures, useLectures } from '../../lecture/storage.ts'
+import { saveLecture, refreshLectures, useLectureStore } from '../../lecture/lecture-store.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { newId } from '../../saved-work/records.ts'
 import { sumVotes } from '../VoteChart.tsx'
@@ -27,9 +27,10 @@ export function getPreviousVotes(asked: AskedQuestion): RecordedVotes | undefine
 export async function saveVotes(presented: Lecture): Promise<void> {
   await refreshLectures()
   const { id = newId(), lecture = presented } =
-    useLectures
+    useLectureStore
       .getState()
-      .kept.find((saved) => isSameLecture(withoutRecordedVotes(saved.lecture), withoutRecordedVotes(presented))) ?? {}
+      .lectures.find((saved) => isSameLecture(withoutRecordedVotes(saved.lecture), withoutRecordedVotes(presented))) ??
+    {}
   const { asked, inbox } = useRoom.getState()
   const getPartVotes = (index: number) =>
     asked
@@ -40,9 +41,9 @@ export async function saveVotes(presented: Lecture): Promise<void> {
         counts: getVoteCounts(question, inbox),
       }))
       .filter(({ counts }) => sumVotes(counts) > 0)
-  await keepLecture(id, {
+  await saveLecture(id, {
     ...lecture,
     parts: lecture.parts.map((part, index) => withRecordedVotes(part, getPartVotes(index))),
   })
-  useUi.getState().showToast({ text: useLectures.getState().trouble ?? strings.saved() })
+  useUi.getState().showToast({ text: useLectureStore.getState().storageError ?? strings.saved() })
 }

@@ -12,7 +12,7 @@ import { openSharedLink, type WorkspaceOpener, type Workspace } from '../../../u
 import { leaveLecture, getLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { markKept } from '../../saved-work/unsaved.ts'
 import { complain } from '../../share/open.ts'
-import { openLinked } from '../../lecture/open-link.ts'
+import { openRunOrLectureLink } from '../../lecture/open-any-link.ts'
 import { usePhone, useStudentView } from './phone-store.ts'
 
 /** Controls the student's simulator, which replays the lecturer's run locally or shows the student's own. */
@@ -123,7 +123,7 @@ export async function openRoomExercise(
   useStudentView.setState({ lab: 'own', exercise })
   const open = async () => {
     if (activeExercise?.id !== exercise.id)
-      activeExercise = { id: exercise.id, workspace: await openLinked(exercise.link) }
+      activeExercise = { id: exercise.id, workspace: await openRunOrLectureLink(exercise.link) }
     return activeExercise.workspace
   }
   const questionId = getQuestionId()

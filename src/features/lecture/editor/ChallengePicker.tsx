@@ -7,24 +7,23 @@ import { translate } from '../../../lib/i18n.ts'
 import { createCustomWorkspace } from '../../../ui/state/custom-workspace.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { complain } from '../../share/open.ts'
-import { learn } from '../part-info.ts'
-import { addPart } from './store.ts'
+import { preloadPartInfo } from '../part-info.ts'
+import { addPart } from './editor-store.ts'
 import { strings } from './strings.ts'
 
-/** The rungs of the workshop, each as a part that the audience writes a program for. */
 export const ChallengePicker = () => (
   <section className="pt-6">
-    <h3 className="text-18 font-bold">{strings.rungs()}</h3>
-    <p className="max-w-prose text-14 text-muted">{strings.howRungs()}</p>
+    <h3 className="text-18 font-bold">{strings.challenges()}</h3>
+    <p className="max-w-prose text-14 text-muted">{strings.challengesHint()}</p>
     <ul className="flex flex-wrap gap-2 py-3 text-14">
-      {challenges.map((rung) => (
-        <li key={rung.id}>
+      {challenges.map((challenge) => (
+        <li key={challenge.id}>
           <Button
             variant="outline"
-            aria-label={strings.add({ title: translate(rung.title) })}
-            onClick={() => void add(rung).catch(complain)}
+            aria-label={strings.add({ title: translate(challenge.title) })}
+            onClick={() => void addChallenge(challenge).catch(complain)}
           >
-            {rung.number}. {translate(rung.title)}
+            {challenge.number}. {translate(challenge.title)}
           </Button>
         </li>
       ))}
@@ -32,8 +31,8 @@ export const ChallengePicker = () => (
   </section>
 )
 
-async function add(rung: Challenge): Promise<void> {
-  const setting = buildChallengeScenario(rung, rung.starter)
-  const run = await linkTo(await createCustomWorkspace(setting, await loadProtocolFor(setting)))
-  addPart(await learn({ run, minutes: rung.minutes }), translate(rung.title))
+async function addChallenge(challenge: Challenge): Promise<void> {
+  const scenario = buildChallengeScenario(challenge, challenge.starter)
+  const run = await linkTo(await createCustomWorkspace(scenario, await loadProtocolFor(scenario)))
+  addPart(await preloadPartInfo({ run, minutes: challenge.minutes }), translate(challenge.title))
 }

@@ -6,18 +6,24 @@ import { Icon } from '../../../ui/components/Icon.tsx'
 import { FullPageDialog } from '../../../ui/components/FullPageDialog.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { useOpener, useWorkspace, WorkspaceContext } from '../../../ui/state/usePlayer.ts'
-import { useHandIns } from '../exercise/submissions-store.ts'
-import { Submissions } from '../exercise/Submissions.tsx'
+import { useSubmissions } from '../exercise/submissions-store.ts'
+import { SubmissionsPanel } from '../exercise/SubmissionsPanel.tsx'
 import { PartPicker } from './PartPicker.tsx'
-import { Parts } from './Parts.tsx'
-import { lectureNow, useMaking, keepThis, rename, useIsKept } from './store.ts'
-import { finish, useUnfolded } from './expand-part.ts'
+import { PartList } from './PartList.tsx'
+import {
+  getEditedLecture,
+  useLectureEditor,
+  saveEditedLecture,
+  renameLecture,
+  useIsLectureSaved,
+} from './editor-store.ts'
+import { commitStopEdits, useExpandedPart } from './expand-part.ts'
 import { strings } from './strings.ts'
-import { strings as library } from '../../library/strings.ts'
-import { strings as saysShare } from '../../share/strings.ts'
-import { minutesOf } from '../part-info.ts'
-import { useLectures } from '../storage.ts'
-import { isSent } from '../ownership.ts'
+import { strings as libraryStrings } from '../../library/strings.ts'
+import { strings as shareStrings } from '../../share/strings.ts'
+import { getPartMinutes } from '../part-info.ts'
+import { useLectureStore } from '../lecture-store.ts'
+import { isExternalLecture } from '../external-lecture.ts'
 import { LinkError } from '../../../runtime/share-link/error.ts'
 import { toAudienceLecture, encodeLecture } from '../../../runtime/share-link/lecture-link.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -26,38 +32,39 @@ import { LinkReachability } from '../../share/LinkReachability.tsx'
 import { addressOf } from '../../share/site.ts'
 import { downloadText, toSafeFileName } from '../../../ui/browser/download.ts'
 import { copyToClipboard } from '../../../ui/browser/clipboard.ts'
-import { addressAt } from '../address.ts'
+import { formatLectureHash } from '../lecture-url.ts'
 import { linkForAudience } from '../../share/useLink.ts'
 import type { Lecture } from '../../../runtime/lecture/lecture.ts'
 import type { WorkspaceOpener } from '../../../ui/state/workspace.ts'
-import { openIn } from '../open-part.ts'
+import { openLectureAt } from '../open-part.ts'
 
 interface LecturePageProps {
-  /** Called when the user starts to present the lecture. */
   readonly onStart: () => void
 }
 
-/** A lecture, and beside it what can be added. */
+/** The lecture editor page: the list of parts next to a picker for adding more. */
 export function LecturePage({ onStart }: LecturePageProps) {
-  const work = useWorkspace()
+  const workspace = useWorkspace()
   const opener = useOpener()
-  const unfolded = useUnfolded((state) => state.work)
-  const places = useMaking((making) => making.places)
-  const isEmpty = places.length === 0
-  const judging = useHandIns(({ key }) => (places.some((place) => place.key === key && place.part.goal) ? key : null))
+  const expanded = useExpandedPart((state) => state.workspace)
+  const items = useLectureEditor((state) => state.items)
+  const isEmpty = items.length === 0
+  const gradingKey = useSubmissions(({ key }) =>
+    items.some((item) => item.key === key && item.part.goal) ? key : null,
+  )
   const [isSharing, setSharing] = useState(false)
   const field = useRef<HTMLInputElement>(null)
-  useEffect(() => work.player.pause(), [work])
+  useEffect(() => workspace.player.pause(), [workspace])
 
   const close = async () => {
-    await finish()
+    await commitStopEdits()
     useUi.getState().openDrawer(null)
   }
   const start = async () => {
-    if (await finish()) await startLecture(lectureNow(), 0, opener, onStart)
+    if (await commitStopEdits()) await startLecture(getEditedLecture(), 0, opener, onStart)
   }
   const share = async () => {
-    if (isSharing || (await finish())) setSharing(!isSharing)
+    if (isSharing || (await commitStopEdits())) setSharing(!isSharing)
   }
   const onKeyDown = (event: KeyboardEvent<HTMLDialogElement>) => {
     const isInField = event.target instanceof Element && event.target.matches('input, textarea, select')
@@ -93,90 +100,92 @@ export function LecturePage({ onStart }: LecturePageProps) {
     >
       <div className="shrink-0 laptop:flex">
         <div className="shrink-0 border-line bg-panel px-4 py-4 laptop:sticky laptop:top-14 laptop:h-[calc(100dvh-3.5rem)] laptop:w-[min(34rem,44vw)] laptop:overflow-y-auto laptop:border-e laptop:px-6">
-          <Head />
-          {isSharing && !isEmpty && <Share />}
-          <Parts />
+          <LectureHeader />
+          {isSharing && !isEmpty && <ShareOptions />}
+          <PartList />
         </div>
-        {judging === null ? <PartPicker field={field} /> : <Submissions key={judging} of={judging} />}
+        {gradingKey === null ? (
+          <PartPicker field={field} />
+        ) : (
+          <SubmissionsPanel key={gradingKey} partKey={gradingKey} />
+        )}
       </div>
-      {/* Its way back is that of the run whose stops are changed. */}
-      <WorkspaceContext value={unfolded ?? work}>
+      {/* The toast's Undo must apply to the run whose stops are being edited. */}
+      <WorkspaceContext value={expanded ?? workspace}>
         <ToastBar />
       </WorkspaceContext>
     </FullPageDialog>
   )
 }
 
-const LONGEST = inputLimits.lineChars
+const MAX_TITLE_CHARS = inputLimits.lineChars
 
-/** What the lecture is called, and how long it takes. */
-function Head() {
-  const title = useMaking((making) => making.title)
-  const places = useMaking((making) => making.places)
-  const isKept = useIsKept()
-  const trouble = useLectures((lectures) => lectures.trouble)
-  const isWritten = useLectures(({ unwritten }) => unwritten === 0)
-  const minutes = places.reduce((sum, { part }) => sum + minutesOf(part), 0)
+function LectureHeader() {
+  const title = useLectureEditor((state) => state.title)
+  const items = useLectureEditor((state) => state.items)
+  const isSaved = useIsLectureSaved()
+  const storageError = useLectureStore((state) => state.storageError)
+  const isFlushed = useLectureStore(({ pendingWrites }) => pendingWrites === 0)
+  const minutes = items.reduce((sum, { part }) => sum + getPartMinutes(part), 0)
   return (
     <div className="mb-4">
       <input
         aria-label={strings.title()}
         placeholder={strings.titleHint()}
-        maxLength={LONGEST}
+        maxLength={MAX_TITLE_CHARS}
         autoComplete="off"
         className="h-12 w-full rounded-cell border-[1.5px] border-border bg-bg px-3 text-20 font-bold placeholder:font-normal placeholder:text-muted"
         value={title}
-        onChange={({ target }) => rename(target.value)}
+        onChange={({ target }) => renameLecture(target.value)}
       />
-      {places.length > 0 && (
+      {items.length > 0 && (
         <p className="mt-2 text-14 text-muted">
           {strings.size({
-            scenarios: library.found({ count: places.length }),
-            minutes: library.minutes({ count: minutes }),
+            scenarios: libraryStrings.found({ count: items.length }),
+            minutes: libraryStrings.minutes({ count: minutes }),
           })}
-          {isKept && trouble === undefined && (
-            // While one types it stays away, and does not come and go with each letter.
-            <span className={isWritten ? 'transition-[visibility] delay-300 duration-0' : 'invisible'}>
-              {` · ${strings.keptHere()}`}
+          {isSaved && storageError === undefined && (
+            // The delay keeps the "saved" text from flickering on every keystroke.
+            <span className={isFlushed ? 'transition-[visibility] delay-300 duration-0' : 'invisible'}>
+              {` · ${strings.autosaveHint()}`}
             </span>
           )}
         </p>
       )}
-      {!isKept && isSent(lectureNow(), []) && (
+      {!isSaved && isExternalLecture(getEditedLecture(), []) && (
         <p className="mt-1 flex flex-wrap items-center gap-x-3 text-14">
-          {saysShare.fromLink()}
-          <Button variant="outline" onClick={keepThis}>
-            {strings.keepThis()}
+          {shareStrings.fromLink()}
+          <Button variant="outline" onClick={saveEditedLecture}>
+            {strings.saveLecture()}
           </Button>
         </p>
       )}
-      {trouble !== undefined && <p className="mt-2 text-14">{trouble}</p>}
+      {storageError !== undefined && <p className="mt-2 text-14">{storageError}</p>}
     </div>
   )
 }
 
-/** The ways in which a lecture leaves this page, and what each of them holds. */
-function Share() {
-  const ways = [
+function ShareOptions() {
+  const options = [
     {
       title: strings.forAudience(),
       hint: strings.forAudienceHint(),
-      act: strings.copyAudience(),
-      go: () => copy(() => encodeLecture(toAudienceLecture(lectureNow()))),
+      label: strings.copyAudience(),
+      onClick: () => copyLink(() => encodeLecture(toAudienceLecture(getEditedLecture()))),
     },
     {
-      title: strings.asCode(),
-      hint: strings.asCodeHint(),
-      act: strings.showCode(),
-      go: () => showCode(lectureNow()),
+      title: strings.asQrCode(),
+      hint: strings.asQrCodeHint(),
+      label: strings.showQrCode(),
+      onClick: () => showCode(getEditedLecture()),
     },
     {
       title: strings.forColleague(),
       hint: strings.forColleagueHint(),
-      act: strings.copyColleague(),
-      go: () => copy(() => addressAt(encodeLecture(lectureNow()), -1)),
+      label: strings.copyColleague(),
+      onClick: () => copyLink(() => formatLectureHash(encodeLecture(getEditedLecture()), -1)),
     },
-    { title: strings.asFile(), hint: strings.asFileHint(), act: strings.saveFile(), go: save },
+    { title: strings.asFile(), hint: strings.asFileHint(), label: strings.saveFile(), onClick: downloadLecture },
   ]
   return (
     <section
@@ -185,17 +194,17 @@ function Share() {
       className="mb-4 rounded-card border-[1.5px] border-ink bg-bg px-4"
     >
       <LinkReachability
-        title={translate(lectureNow().title) || strings.page()}
-        make={() => linkForAudience(lectureNow())}
+        title={translate(getEditedLecture().title) || strings.page()}
+        make={() => linkForAudience(getEditedLecture())}
       />
-      {ways.map(({ title, hint, act, go }) => (
+      {options.map(({ title, hint, label, onClick }) => (
         <div key={title} className="flex items-center gap-3 border-line py-3 not-first:border-t">
           <div className="min-w-0 flex-1">
             <p className="font-semibold">{title}</p>
             <p className="text-14 text-muted">{hint}</p>
           </div>
-          <Button variant="outline" className="text-14" onClick={go}>
-            {act}
+          <Button variant="outline" className="text-14" onClick={onClick}>
+            {label}
           </Button>
         </div>
       ))}
@@ -203,10 +212,10 @@ function Share() {
   )
 }
 
-async function copy(link: () => string): Promise<void> {
+async function copyLink(getLink: () => string): Promise<void> {
   const { showToast } = useUi.getState()
   try {
-    const isCopied = await copyToClipboard(addressOf(link()))
+    const isCopied = await copyToClipboard(addressOf(getLink()))
     showToast({ text: isCopied ? strings.copied() : strings.notCopied() })
   } catch (error) {
     if (!(error instanceof LinkError)) throw error
@@ -214,16 +223,21 @@ async function copy(link: () => string): Promise<void> {
   }
 }
 
-function save(): void {
-  const lecture = lectureNow()
+function downloadLecture(): void {
+  const lecture = getEditedLecture()
   downloadText(toSafeFileName(lecture.title || strings.page()), JSON.stringify(lecture, null, 2), 'application/json')
 }
 
-/** Gives a lecture from one of its parts on: this page becomes the audience's, and nothing has been answered yet. */
-const startLecture = (lecture: Lecture, place: number, opener: WorkspaceOpener, onStart: () => void): Promise<void> =>
+/** Starts presenting a lecture at `partIndex`, switching this page to projector mode. */
+const startLecture = (
+  lecture: Lecture,
+  partIndex: number,
+  opener: WorkspaceOpener,
+  onStart: () => void,
+): Promise<void> =>
   opener.workspace(async () => {
-    const work = await openIn(lecture, place)
+    const workspace = await openLectureAt(lecture, partIndex)
     onStart()
     useUi.setState({ drawer: null, theme: 'projector', isInspectorOpen: false, toast: null })
-    return work
+    return workspace
   })

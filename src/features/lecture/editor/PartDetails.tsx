@@ -5,9 +5,9 @@ import { StopList } from '../../stop-editor/StopList.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Select } from '../../../ui/components/Select.tsx'
 import { useOpener, usePlayer, usePlayerState, WorkspaceContext } from '../../../ui/state/usePlayer.ts'
-import { Exercise } from '../exercise/Exercise.tsx'
-import { type PlacedPart, changePart } from './store.ts'
-import { useUnfolded, fold, playing } from './expand-part.ts'
+import { ExerciseEditor } from '../exercise/ExerciseEditor.tsx'
+import { type PartItem, updatePart } from './editor-store.ts'
+import { useExpandedPart, collapsePart, withPartSource } from './expand-part.ts'
 import { strings } from './strings.ts'
 import { createRewoundWorkspace } from '../../../ui/state/workspace-helpers.ts'
 import { prepare } from '../../stop-editor/store.ts'
@@ -15,31 +15,30 @@ import { markKept } from '../../saved-work/unsaved.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
-import { learn } from '../part-info.ts'
-import { openPart } from '../open-part.ts'
+import { preloadPartInfo } from '../part-info.ts'
+import { openLecturePart } from '../open-part.ts'
 
-interface UnfoldedProps {
-  readonly place: PlacedPart
+interface PartDetailsProps {
+  readonly item: PartItem
   readonly title: string
-  readonly onFold: () => void
+  readonly onCollapse: () => void
 }
 
-const NOTE_LONGEST = inputLimits.paragraphChars
+const MAX_NOTE_CHARS = inputLimits.paragraphChars
 
-/** All that can be changed of a part without its stage: what it says and asks, what belongs to the lecture, and a note. */
-export function PartDetails({ place, title, onFold }: UnfoldedProps) {
-  const { key, part } = place
+export function PartDetails({ item, title, onCollapse }: PartDetailsProps) {
+  const { key, part } = item
   const opener = useOpener()
-  const work = useUnfolded((unfolded) => unfolded.work)
-  const write = (note: string) =>
-    changePart(key, ({ note: _note, ...before }) => (note === '' ? before : { ...before, note }))
+  const workspace = useExpandedPart((state) => state.workspace)
+  const setNote = (note: string) =>
+    updatePart(key, ({ note: _note, ...current }) => (note === '' ? current : { ...current, note }))
   return (
     <div data-unfolded className="mt-2 border-t border-line px-2 pt-3">
-      {work ? (
-        <WorkspaceContext value={work}>
+      {workspace ? (
+        <WorkspaceContext value={workspace}>
           <StopList isAlone />
-          <Stretch place={place} />
-          <Exercise place={place} />
+          <StopRange item={item} />
+          <ExerciseEditor item={item} />
         </WorkspaceContext>
       ) : (
         <p className="py-3 text-14 text-muted">{strings.loading()}</p>
@@ -47,15 +46,15 @@ export function PartDetails({ place, title, onFold }: UnfoldedProps) {
       <TextArea
         label={strings.note()}
         hint={strings.noteHint()}
-        maxLength={NOTE_LONGEST}
+        maxLength={MAX_NOTE_CHARS}
         value={part.note ?? ''}
-        onChange={write}
+        onChange={setNote}
       />
       <div className="mt-3 flex flex-wrap items-center justify-between gap-2">
-        <Button variant="link" className="text-14" onClick={() => void changeOnStage(place, title, opener)}>
-          {strings.onStage()}
+        <Button variant="link" className="text-14" onClick={() => void editOnStage(item, title, opener)}>
+          {strings.editOnStage()}
         </Button>
-        <Button variant="outline" onClick={onFold}>
+        <Button variant="outline" onClick={onCollapse}>
           {strings.done()}
         </Button>
       </div>
@@ -63,61 +62,60 @@ export function PartDetails({ place, title, onFold }: UnfoldedProps) {
   )
 }
 
-/** From which stop to which it belongs to the lecture. */
-function Stretch({ place: { key, part } }: { place: PlacedPart }) {
+function StopRange({ item: { key, part } }: { item: PartItem }) {
   const player = usePlayer()
   usePlayerState()
   const last = locateAllStops(player.run()).length
   if (last < 2) return null
-  const numbers = Array.from({ length: last }, (_, at) => at + 1)
+  const numbers = Array.from({ length: last }, (_, index) => index + 1)
   const from = Math.min(part.from ?? 1, last)
   const to = Math.min(part.to ?? last, last)
-  /** What is whole says nothing of it, so that a stop that comes later belongs to it too. */
-  const choose = (first: number, end: number) =>
-    changePart(key, ({ from: _from, to: _to, ...before }) => ({
-      ...before,
+  /** Sets the range of stops. Default bounds are omitted, so that stops added later are included. */
+  const setRange = (first: number, end: number) =>
+    updatePart(key, ({ from: _from, to: _to, ...current }) => ({
+      ...current,
       ...(first > 1 && { from: first }),
       ...(end < last && { to: end }),
     }))
-  const optionsOf = (first: number, end: number) =>
+  const getOptions = (first: number, end: number) =>
     numbers.slice(first - 1, end).map((number) => ({ id: String(number), title: String(number) }))
   return (
     <div className="mb-3 flex flex-wrap items-center gap-2">
       <Select
         label={strings.from()}
-        options={optionsOf(1, to)}
+        options={getOptions(1, to)}
         value={String(from)}
-        onChange={(chosen) => choose(Number(chosen), to)}
+        onChange={(chosen) => setRange(Number(chosen), to)}
       />
       <Select
         label={strings.to()}
-        options={optionsOf(from, last)}
+        options={getOptions(from, last)}
         value={String(to)}
-        onChange={(chosen) => choose(from, Number(chosen))}
+        onChange={(chosen) => setRange(from, Number(chosen))}
       />
     </div>
   )
 }
 
-/** Opens a part on the page, where everything can be done with it; one button brings it back. */
-async function changeOnStage({ key, part }: PlacedPart, title: string, opener: WorkspaceOpener): Promise<void> {
-  await fold()
+/** Opens a part in the simulator for editing, with a banner to apply or discard the changes. */
+async function editOnStage({ key, part }: PartItem, title: string, opener: WorkspaceOpener): Promise<void> {
+  await collapsePart()
   const toLecture = () => useUi.getState().openDrawer('lecture')
-  const takeBack = async (work: Workspace) => {
-    const plays = await learn({ run: await linkTo(createRewoundWorkspace(work)) })
-    changePart(key, (before) => playing(before, plays))
-    // It is kept with the lecture.
-    markKept(work)
+  const applyChanges = async (workspace: Workspace) => {
+    const source = await preloadPartInfo({ run: await linkTo(createRewoundWorkspace(workspace)) })
+    updatePart(key, (current) => withPartSource(current, source))
+    // The run is now saved as part of the lecture.
+    markKept(workspace)
     toLecture()
   }
   useUi.getState().openDrawer(null)
   await opener.workspace(async () => {
-    const work = await openPart({ ...part, from: 1 })
+    const workspace = await openLecturePart({ ...part, from: 1 })
     const actions = [
-      { label: strings.takeBack(), onClick: () => void takeBack(work) },
-      { label: strings.leaveIt(), onClick: toLecture },
+      { label: strings.applyStageEdit(), onClick: () => void applyChanges(workspace) },
+      { label: strings.discardStageEdit(), onClick: toLecture },
     ]
-    return { ...work, notice: { text: strings.isOnStage({ title }), actions } }
+    return { ...workspace, notice: { text: strings.editingOnStage({ title }), actions } }
   })
   prepare()
 }

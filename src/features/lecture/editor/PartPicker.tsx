@@ -3,12 +3,12 @@ import { translate } from '../../../lib/i18n.ts'
 import { scenarioCards, type ScenarioCard } from '../../../content/scenario-cards.ts'
 import { ScenarioPicture } from '../../library/thumbnails/Picture.tsx'
 import { SearchField, useFound } from '../../library/SearchField.tsx'
-import { strings as library } from '../../library/strings.ts'
+import { strings as libraryStrings } from '../../library/strings.ts'
 import { chapters } from '../../lesson/curriculum.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { pictureOf, learn } from '../part-info.ts'
-import { dragType, type Carried } from './Parts.tsx'
-import { addPart, useMaking } from './store.ts'
+import { getPartThumbnailId, preloadPartInfo } from '../part-info.ts'
+import { PART_DRAG_TYPE, type DraggedPart } from './PartList.tsx'
+import { addPart, useLectureEditor } from './editor-store.ts'
 import { strings } from './strings.ts'
 import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { createRewoundWorkspace, getWorkspaceTitle } from '../../../ui/state/workspace-helpers.ts'
@@ -21,29 +21,28 @@ import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { complain } from '../../share/open.ts'
 import { ChallengePicker } from './ChallengePicker.tsx'
-import { Badge } from './PartRow.tsx'
+import { PartNumberBadge } from './PartRow.tsx'
 
-/** What can be added: one's own, and every scenario as a picture. */
 export function PartPicker({ field }: { field: RefObject<HTMLInputElement | null> }) {
   const [query, setQuery] = useState('')
   const found = useFound(query)
-  const shelves = found
+  const sections = found
     ? [
         {
-          title: library[found.isNear ? 'nearest' : 'bestFirst'](),
+          title: libraryStrings[found.isNear ? 'nearest' : 'bestFirst'](),
           cards: [...found.cards.keys()].flatMap((id) => scenarioCards.get(id) ?? []),
         },
       ]
     : chapters.map(({ title, cards }) => ({ title: translate(title), cards }))
   return (
-    <section aria-label={strings.pictures()} className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
+    <section aria-label={strings.chooseScenarios()} className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
       <div className="items-center gap-4 tablet:flex">
-        <h2 className="mb-2 shrink-0 text-20 font-bold tablet:mb-0">{strings.pictures()}</h2>
+        <h2 className="mb-2 shrink-0 text-20 font-bold tablet:mb-0">{strings.chooseScenarios()}</h2>
         <SearchField field={field} query={query} onQuery={setQuery} />
       </div>
-      {!found && <Yours />}
-      {found?.cards.size === 0 && <p className="pt-6 text-muted">{library.foundNone()}</p>}
-      {shelves
+      {!found && <UserWorkspaces />}
+      {found?.cards.size === 0 && <p className="pt-6 text-muted">{libraryStrings.foundNone()}</p>}
+      {sections
         .filter(({ cards }) => cards.length > 0)
         .map(({ title, cards }) => (
           <section key={title} className="pt-6 [contain-intrinsic-size:auto_500px] [content-visibility:auto]">
@@ -60,13 +59,12 @@ export function PartPicker({ field }: { field: RefObject<HTMLInputElement | null
   )
 }
 
-/** A press adds it at the end; or it is dragged to its place. */
 function Card({ card: { id, title: name, question, minutes = 0 } }: { card: ScenarioCard }) {
   const title = translate(name)
-  const number = useMaking(({ places }) => places.findIndex(({ part }) => pictureOf(part) === id) + 1)
-  const carried: Carried = { part: { scenario: id }, title }
-  const carry = ({ dataTransfer }: DragEvent) => {
-    dataTransfer.setData(dragType, JSON.stringify(carried))
+  const number = useLectureEditor(({ items }) => items.findIndex(({ part }) => getPartThumbnailId(part) === id) + 1)
+  const dragged: DraggedPart = { part: { scenario: id }, title }
+  const startDrag = ({ dataTransfer }: DragEvent) => {
+    dataTransfer.setData(PART_DRAG_TYPE, JSON.stringify(dragged))
     dataTransfer.effectAllowed = 'copy'
   }
   return (
@@ -76,53 +74,52 @@ function Card({ card: { id, title: name, question, minutes = 0 } }: { card: Scen
         draggable
         aria-label={strings.add({ title })}
         className="group block w-full cursor-pointer text-start"
-        onDragStart={carry}
-        onClick={() => addPart(carried.part, title)}
+        onDragStart={startDrag}
+        onClick={() => addPart(dragged.part, title)}
       >
         <span className="relative block">
           <ScenarioPicture id={id} className="group-hover:border-ink [&_text]:hidden" />
-          {number > 0 && <Badge number={number} />}
+          {number > 0 && <PartNumberBadge number={number} />}
           <span className="absolute end-1.5 bottom-1.5 flex size-9 items-center justify-center rounded-pill border-[1.5px] border-border bg-bg text-ink group-hover:border-ink group-hover:bg-ink group-hover:text-bg">
             <Icon name="plus" size={18} />
           </span>
         </span>
         <span className="mt-1.5 block text-15 leading-tight font-bold">{title}</span>
         <span className="mt-0.5 line-clamp-3 text-14 leading-snug text-muted">
-          {library.minutes({ count: minutes })} · {translate(question)}
+          {libraryStrings.minutes({ count: minutes })} · {translate(question)}
         </span>
       </button>
     </li>
   )
 }
 
-/** What somebody has made: the run that is open, and what was saved. */
-function Yours() {
-  const work = useWorkspace()
-  const named = useSaved((saved) => saved.named)
+function UserWorkspaces() {
+  const workspace = useWorkspace()
+  const named = useSaved((state) => state.named)
   useEffect(() => void refresh(), [])
   const add = async (title: string, load: () => Promise<Workspace>) => {
     try {
-      addPart(await runOf(await load()), title)
+      addPart(await createPart(await load()), title)
     } catch (error) {
       void complain(error)
     }
   }
-  const open = translate(getWorkspaceTitle(work))
-  const own = [
-    ...(isOwn(work) ? [{ key: '', title: open, kind: strings.openNow(), load: async () => work }] : []),
-    ...named.map((each) => ({
-      key: each.id,
-      title: each.name,
+  const openTitle = translate(getWorkspaceTitle(workspace))
+  const entries = [
+    ...(isOwn(workspace) ? [{ key: '', title: openTitle, kind: strings.openNow(), load: async () => workspace }] : []),
+    ...named.map((record) => ({
+      key: record.id,
+      title: record.name,
       kind: strings.saved(),
-      load: () => openNamed(each),
+      load: () => openNamed(record),
     })),
   ]
-  if (own.length === 0) return null
+  if (entries.length === 0) return null
   return (
     <section className="pt-6">
       <h3 className="text-18 font-bold">{strings.yours()}</h3>
       <ul className="flex flex-wrap gap-3 py-3">
-        {own.map(({ key, title, kind, load }) => (
+        {entries.map(({ key, title, kind, load }) => (
           <li key={key} className="max-w-full">
             <button
               type="button"
@@ -143,6 +140,6 @@ function Yours() {
   )
 }
 
-/** A lecture begins it at its beginning. */
-const runOf = async (work: Workspace): Promise<LecturePart> =>
-  learn({ run: await linkTo(createRewoundWorkspace(work)) })
+/** Converts a workspace to a lecture part. The run is rewound, because a part plays from the start. */
+const createPart = async (workspace: Workspace): Promise<LecturePart> =>
+  preloadPartInfo({ run: await linkTo(createRewoundWorkspace(workspace)) })

@@ -4,44 +4,43 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { formatEpochDay } from '../../../ui/locale/calendar-day.ts'
-import { minutesOf, useAbout, useTitle } from '../part-info.ts'
-import { openHandIns } from '../exercise/submissions-store.ts'
-import { strings as exercise } from '../exercise/strings.ts'
-import { PartPicture } from '../PartPicture.tsx'
-import { type PlacedPart, changePart, removePart, shiftPart } from './store.ts'
+import { getPartMinutes, usePartInfo, usePartTitle } from '../part-info.ts'
+import { openSubmissions } from '../exercise/submissions-store.ts'
+import { strings as exerciseStrings } from '../exercise/strings.ts'
+import { PartThumbnail } from '../PartThumbnail.tsx'
+import { type PartItem, updatePart, removePart, shiftPart } from './editor-store.ts'
 import { complain } from '../../share/open.ts'
-import { fold, unfold, useUnfolded } from './expand-part.ts'
+import { collapsePart, expandPart, useExpandedPart } from './expand-part.ts'
 import { PartDetails } from './PartDetails.tsx'
 import { strings } from './strings.ts'
 import { useState } from 'react'
 
 export interface PartRowProps {
-  readonly place: PlacedPart
-  /** From 1. */
+  readonly item: PartItem
+  /** The 1-based position in the lecture. */
   readonly number: number
   readonly isLast: boolean
 }
 
-/** A part of the lecture: its picture, what it is called and asks, and how long it takes. */
-export function PartRow({ place, number, isLast }: PartRowProps) {
-  const { key, part } = place
-  const about = useAbout(part)
-  const isOpen = useUnfolded((unfolded) => unfolded.key === key)
-  const title = useTitle(part)
-  const acts = [
+export function PartRow({ item, number, isLast }: PartRowProps) {
+  const { key, part } = item
+  const info = usePartInfo(part)
+  const isOpen = useExpandedPart((state) => state.key === key)
+  const title = usePartTitle(part)
+  const actions = [
     {
-      label: strings.earlier({ title }),
+      label: strings.moveUp({ title }),
       icon: 'chevron',
-      isTurned: true,
-      go: number > 1 ? () => shiftPart(key, -1) : undefined,
+      isFlipped: true,
+      onClick: number > 1 ? () => shiftPart(key, -1) : undefined,
     },
     {
-      label: strings.later({ title }),
+      label: strings.moveDown({ title }),
       icon: 'chevron',
-      isTurned: false,
-      go: isLast ? undefined : () => shiftPart(key, 1),
+      isFlipped: false,
+      onClick: isLast ? undefined : () => shiftPart(key, 1),
     },
-    { label: strings.remove({ title }), icon: 'close', isTurned: false, go: () => removePart(place, title) },
+    { label: strings.remove({ title }), icon: 'close', isFlipped: false, onClick: () => removePart(item, title) },
   ] as const
   return (
     <div className="mb-3 rounded-card border-[1.5px] border-line bg-bg p-2">
@@ -54,40 +53,40 @@ export function PartRow({ place, number, isLast }: PartRowProps) {
           <Icon name="grip" size={18} />
         </Handle>
         <div className="relative w-16 shrink-0 self-start tablet:w-30">
-          <PartPicture part={part} about={about} />
-          <Badge number={number} />
+          <PartThumbnail part={part} info={info} />
+          <PartNumberBadge number={number} />
         </div>
-        {/* On a phone the title has a line of its own. */}
+        {/* On phones the title gets its own line. */}
         <div className="-mt-1 flex min-w-0 flex-1 flex-wrap items-center justify-between">
           <p className="line-clamp-2 min-h-5 min-w-0 flex-1 basis-full text-16 leading-tight font-bold wrap-anywhere max-tablet:py-1.5 tablet:basis-[calc(100%-9rem)]">
             {title}
           </p>
           <div className="-me-1 flex shrink-0 max-tablet:order-1">
-            {acts.map(({ label, icon, isTurned, go }) => (
+            {actions.map(({ label, icon, isFlipped, onClick }) => (
               <Button
                 key={label}
                 variant="bare"
-                className={isTurned ? 'rotate-180' : ''}
+                className={isFlipped ? 'rotate-180' : ''}
                 aria-label={label}
-                disabled={!go}
-                onClick={go}
+                disabled={!onClick}
+                onClick={onClick}
               >
                 <Icon name={icon} size={18} />
               </Button>
             ))}
           </div>
-          <Minutes
+          <MinutesInput
             title={title}
-            minutes={minutesOf(part)}
-            onChange={(minutes) => changePart(key, (before) => ({ ...before, minutes }))}
+            minutes={getPartMinutes(part)}
+            onChange={(minutes) => updatePart(key, (current) => ({ ...current, minutes }))}
           />
-          {about && (
+          {info && (
             <Button
               variant="bare"
               className="gap-1! text-14 text-muted hover:text-ink max-tablet:order-2 max-tablet:-ms-2"
-              aria-label={strings.changePartOf({ title })}
+              aria-label={strings.changePartLabel({ title })}
               aria-expanded={isOpen}
-              onClick={() => void (isOpen ? fold() : unfold(place, false))}
+              onClick={() => void (isOpen ? collapsePart() : expandPart(item, false))}
             >
               {strings.changePart()}
               <Icon name="chevron" size={16} className={isOpen ? 'rotate-180' : ''} />
@@ -95,19 +94,19 @@ export function PartRow({ place, number, isLast }: PartRowProps) {
           )}
         </div>
       </div>
-      {about === null && <p className="p-2 text-14">{strings.brokenHint()}</p>}
+      {info === null && <p className="p-2 text-14">{strings.brokenHint()}</p>}
       {part.note !== undefined && !isOpen && (
         <p className="line-clamp-2 px-8 text-14 text-muted italic wrap-anywhere">{part.note}</p>
       )}
-      {about && !isOpen && (
+      {info && !isOpen && (
         <div className="ps-6">
-          {about.questions?.map((question) => (
+          {info.questions?.map((question) => (
             <button
               key={question}
               type="button"
               aria-label={strings.changeQuestion({ question: translate(question) })}
               className="group flex min-h-11 w-full items-center gap-3 rounded-cell px-2 text-start text-15 hover:bg-panel"
-              onClick={() => void unfold(place, true)}
+              onClick={() => void expandPart(item, true)}
             >
               <span className="min-w-0 flex-1 py-1">{translate(question)}</span>
               <span className="shrink-0 text-14 text-muted underline underline-offset-4 group-hover:text-ink">
@@ -117,81 +116,78 @@ export function PartRow({ place, number, isLast }: PartRowProps) {
           ))}
         </div>
       )}
-      {about && part.goal && !isOpen && (
+      {info && part.goal && !isOpen && (
         <div className="flex items-center gap-3 ps-8 pe-1">
-          <p className="min-w-0 flex-1 text-15">{exercise.folded({ goal: translate(part.goal.say) })}</p>
+          <p className="min-w-0 flex-1 text-15">{exerciseStrings.collapsedTitle({ goal: translate(part.goal.say) })}</p>
           <Button
             variant="link"
             className="text-14"
-            aria-label={exercise.handInsOf({ title })}
-            onClick={() => void openHandIns(place).catch(complain)}
+            aria-label={exerciseStrings.submissionsFor({ title })}
+            onClick={() => void openSubmissions(item).catch(complain)}
           >
-            {exercise.handIns()}
+            {exerciseStrings.submissions()}
           </Button>
         </div>
       )}
-      {!isOpen && <SavedVotes place={place} />}
-      {isOpen && <PartDetails place={place} title={title} onFold={() => void fold()} />}
+      {!isOpen && <SavedVotes item={item} />}
+      {isOpen && <PartDetails item={item} title={title} onCollapse={() => void collapsePart()} />}
     </div>
   )
 }
 
-/** On which days a hall has answered its questions. */
-function SavedVotes({ place: { key, part } }: { place: PlacedPart }) {
+function SavedVotes({ item: { key, part } }: { item: PartItem }) {
   if (!part.votes?.length) return null
-  const { votes, ...without } = part
+  const { votes, ...rest } = part
   const days = [...new Set(votes.map(({ day }) => day))].toSorted((a, b) => a - b).map(formatEpochDay)
-  const forget = () => {
-    changePart(key, () => without)
-    const undo = () => changePart(key, (now) => ({ ...now, votes }))
-    useUi.getState().showToast({ text: strings.votesForgotten(), undo })
+  const deleteVotes = () => {
+    updatePart(key, () => rest)
+    const undo = () => updatePart(key, (current) => ({ ...current, votes }))
+    useUi.getState().showToast({ text: strings.votesDeleted(), undo })
   }
   return (
     <div className="flex items-center gap-3 ps-8 pe-1">
       <p className="min-w-0 flex-1 text-14 text-muted">{strings.votesSaved({ days: days.join('; ') })}</p>
-      <Button variant="link" className="text-14" onClick={forget}>
-        {strings.forgetVotes()}
+      <Button variant="link" className="text-14" onClick={deleteVotes}>
+        {strings.deleteVotes()}
       </Button>
     </div>
   )
 }
 
-interface MinutesProps {
-  /** Of the part. */
+interface MinutesInputProps {
   readonly title: string
   readonly minutes: number
   readonly onChange: (minutes: number) => void
 }
 
-const most = 600
+const MAX_MINUTES = 600
 
-/** What is planned for a part. While it is written it may be anything; what is no time is forgotten. */
-function Minutes({ title, minutes, onChange }: MinutesProps) {
-  const [written, setWritten] = useState<string>()
-  const write = (text: string) => {
-    setWritten(text)
+/** Edits a part's duration. Invalid text is allowed during typing and discarded on blur. */
+function MinutesInput({ title, minutes, onChange }: MinutesInputProps) {
+  const [draft, setDraft] = useState<string>()
+  const editMinutes = (text: string) => {
+    setDraft(text)
     const planned = Number(text)
-    if (Number.isInteger(planned) && planned >= 1 && planned <= most) onChange(planned)
+    if (Number.isInteger(planned) && planned >= 1 && planned <= MAX_MINUTES) onChange(planned)
   }
   return (
     <label className="flex min-h-11 items-center gap-1.5 text-14 text-muted">
       <input
         type="number"
         min={1}
-        max={most}
+        max={MAX_MINUTES}
         aria-label={strings.minutes({ title })}
         className="h-11 w-14 rounded-cell border border-border bg-bg px-2 text-ink"
-        value={written ?? minutes}
-        onChange={({ target }) => write(target.value)}
-        onBlur={() => setWritten(undefined)}
+        value={draft ?? minutes}
+        onChange={({ target }) => editMinutes(target.value)}
+        onBlur={() => setDraft(undefined)}
       />
       {strings.min()}
     </label>
   )
 }
 
-/** The place in the lecture, on a picture. */
-export const Badge = ({ number }: { number: number }) => (
+export const PartNumberBadge = ({ number }: { number: number }) => (
   <span
     aria-hidden="true"
     className="absolute start-1 top-1 min-w-6 rounded-pill bg-ink px-1.5 text-center text-14 font-bold text-bg"

@@ -4,96 +4,92 @@ import { editStop, isWriting } from '../../stop-editor/store.ts'
 import { listStops } from '../../stop-editor/stops.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { learn, minutesOf } from '../part-info.ts'
-import { openPart } from '../open-part.ts'
-import { type PlacedPart, changePart, useMaking } from './store.ts'
+import { preloadPartInfo, getPartMinutes } from '../part-info.ts'
+import { openLecturePart } from '../open-part.ts'
+import { type PartItem, updatePart, useLectureEditor } from './editor-store.ts'
 import { complain } from '../../share/open.ts'
 
-interface Unfolded {
-  /** Of its place. */
+interface ExpandedPart {
+  /** The key of the part's `PartItem`. */
   readonly key: string | null
-  /** Its run, once it is there. */
-  readonly work: Workspace | null
+  /** `null` while the part's run is loading. */
+  readonly workspace: Workspace | null
 }
 
-const folded: Unfolded = { key: null, work: null }
+const collapsed: ExpandedPart = { key: null, workspace: null }
 
-/** The part whose stops are shown. */
-export const useUnfolded = create<Unfolded>()(() => folded)
+export const useExpandedPart = create<ExpandedPart>()(() => collapsed)
 
-/** What was told otherwise and is not in the lecture yet. */
-let linking = Promise.resolve()
+/** Resolves once all stop edits have been written to the lecture. */
+let pendingSync = Promise.resolve()
 
-/** `isAsking`: its question is to be changed at once. */
-export async function unfold({ key, part }: PlacedPart, isAsking: boolean): Promise<void> {
-  const there = useUnfolded.getState()
-  if (there.key !== key) {
-    if (!(await finish())) return
-    useUnfolded.setState({ key, work: null })
+/** Expands a part in the editor, after saving pending edits to the previously expanded one. */
+export async function expandPart({ key, part }: PartItem, shouldEditQuestion: boolean): Promise<void> {
+  const current = useExpandedPart.getState()
+  if (current.key !== key) {
+    if (!(await commitStopEdits())) return
+    useExpandedPart.setState({ key, workspace: null })
     try {
-      const work = await openPart({ ...part, from: 1 })
-      if (useUnfolded.getState().key !== key) return
-      follow(key, part, work)
-      useUnfolded.setState({ work })
+      const workspace = await openLecturePart({ ...part, from: 1 })
+      if (useExpandedPart.getState().key !== key) return
+      syncPart(key, part, workspace)
+      useExpandedPart.setState({ workspace })
     } catch (error) {
-      useUnfolded.setState(folded)
+      useExpandedPart.setState(collapsed)
       void complain(error)
       return
     }
   }
-  const { work } = useUnfolded.getState()
-  if (!isAsking || !work) return
-  const { player } = work
-  const asking = listStops(player.run()).find(({ stop }) => stop.ask !== undefined)
-  if (asking) editStop(player, asking, 'ask')
+  const { workspace } = useExpandedPart.getState()
+  if (!shouldEditQuestion || !workspace) return
+  const { player } = workspace
+  const question = listStops(player.run()).find(({ stop }) => stop.ask !== undefined)
+  if (question) editStop(player, question, 'ask')
 }
 
-export async function fold(): Promise<void> {
-  if (await finish()) useUnfolded.setState(folded)
+export async function collapsePart(): Promise<void> {
+  if (await commitStopEdits()) useExpandedPart.setState(collapsed)
 }
 
-/**
- * Saves what is being written in a stop, as if its button had been pressed, and waits until it is in the lecture. False: something is
- * wrong with it, which is said there.
- */
-export async function finish(): Promise<boolean> {
-  const { key, work } = useUnfolded.getState()
-  if (useMaking.getState().places.every((place) => place.key !== key)) {
-    useUnfolded.setState(folded)
+/** Submits open stop forms and waits until the lecture is updated. Returns false if a form is invalid. */
+export async function commitStopEdits(): Promise<boolean> {
+  const { key, workspace } = useExpandedPart.getState()
+  if (useLectureEditor.getState().items.every((item) => item.key !== key)) {
+    useExpandedPart.setState(collapsed)
     return true
   }
   for (const form of document.querySelectorAll<HTMLFormElement>('[data-unfolded] form')) form.requestSubmit()
-  await linking
-  return !work || !isWriting(work.player)
+  await pendingSync
+  return !workspace || !isWriting(workspace.player)
 }
 
-/** Each time the run is told otherwise, the part becomes that run; told as it was, it is what it was. */
-function follow(key: string, { scenario, variant, run: link }: LecturePart, work: Workspace): void {
-  const { player } = work
+/** Writes each edit of the run back to the part. Undoing all edits restores the part's original source. */
+function syncPart(key: string, { scenario, variant, run: link }: LecturePart, workspace: Workspace): void {
+  const { player } = workspace
   const first = player.run()
-  const before: Plays = {
+  const original: PartSource = {
     ...(scenario !== undefined && { scenario }),
     ...(variant !== undefined && { variant }),
     ...(link !== undefined && { run: link }),
   }
   let last = first
-  const bring = async (earlier: Promise<void>) => {
-    await earlier
-    const isFirst = player.run() === first
-    const plays = isFirst ? before : await learn({ run: await linkTo(work) })
-    changePart(key, (part) => playing(part, plays))
+  const sync = async (previous: Promise<void>) => {
+    await previous
+    const isUnchanged = player.run() === first
+    const source = isUnchanged ? original : await preloadPartInfo({ run: await linkTo(workspace) })
+    updatePart(key, (part) => withPartSource(part, source))
   }
   player.subscribe(() => {
     if (player.run() === last) return
     last = player.run()
-    linking = bring(linking)
+    pendingSync = sync(pendingSync)
   })
 }
 
-type Plays = Pick<LecturePart, 'scenario' | 'variant' | 'run'>
+type PartSource = Pick<LecturePart, 'scenario' | 'variant' | 'run'>
 
-/** What was planned for a part stays when something else is played in it. */
-export function playing(part: LecturePart, plays: Plays): LecturePart {
-  const { scenario: _, variant: __, run: ___, ...planned } = part
-  return { minutes: minutesOf(part), ...planned, ...plays }
+/** Replaces the scenario or run that a part plays, keeping its duration and other settings. */
+export function withPartSource(part: LecturePart, source: PartSource): LecturePart {
+  const { scenario: _, variant: __, run: ___, ...rest } = part
+  return { minutes: getPartMinutes(part), ...rest, ...source }
 }

@@ -6,98 +6,98 @@ import { Select } from '../../../ui/components/Select.tsx'
 import { TextArea } from '../../../ui/components/TextArea.tsx'
 import { getMetricLabel } from '../../../view-model/narration/format-metrics.ts'
 import {
-  expectationOf,
-  isMeasured,
-  limits,
-  wishOf,
-  type Limit,
-  type Wish,
-  sentenceOf,
-  type Judges,
+  toGoalExpectation,
+  isMetricGoal,
+  goalComparisons,
+  toSimpleGoal,
+  type GoalComparison,
+  type SimpleGoal,
+  describeSimpleGoal,
+  type GoalContext,
 } from './goal-options.ts'
 import { strings } from './strings.ts'
 
 interface GoalFormProps {
   readonly goal: ExerciseGoal
-  readonly judges: Judges
+  readonly context: GoalContext
   readonly onChange: (goal: ExerciseGoal) => void
 }
 
-const LONGEST = inputLimits.lineChars
-const FAULTS = [0, 1, 2, 3, 4, 5]
-const select = 'h-11 min-w-0 max-w-full rounded-cell border-[1.5px] border-border bg-bg px-2 text-16 font-normal'
+const MAX_GOAL_CHARS = inputLimits.lineChars
+const FAULT_COUNTS = [0, 1, 2, 3, 4, 5]
+const selectClass = 'h-11 min-w-0 max-w-full rounded-cell border-[1.5px] border-border bg-bg px-2 text-16 font-normal'
 
-/** The sentence, what must come about, and with how many faults. Each change is kept at once. */
-export function GoalForm({ goal, judges, onChange }: GoalFormProps) {
+/** Edits an exercise's description, condition and fault limit. Calls `onChange` on every change. */
+export function GoalForm({ goal, context, onChange }: GoalFormProps) {
   const { say, reached } = goal
-  const [written, setWritten] = useState<string>()
-  const wish = wishAmong(judges, reached)
-  // Which faults it may be done with was said of the goal that it was.
-  const { faultKinds: _kinds, keepsFaults: _keeps, ...own } = reached
-  const choose = (next: Wish) => {
-    const now = { ...own, expect: [expectationOf(next)] }
-    const isOurs = say === sentenceOf(reached, judges)
-    onChange({ say: isOurs ? sentenceOf(now, judges) : say, reached: now })
+  const [draft, setDraft] = useState<string>()
+  const simple = findSimpleGoal(context, reached)
+  // Drop the fault restrictions, which applied only to the previous goal.
+  const { faultKinds: _kinds, keepsFaults: _keeps, ...base } = reached
+  const choose = (next: SimpleGoal) => {
+    const spec = { ...base, expect: [toGoalExpectation(next)] }
+    const isDefaultText = say === describeSimpleGoal(reached, context)
+    onChange({ say: isDefaultText ? describeSimpleGoal(spec, context) : say, reached: spec })
   }
-  const write = (text: string) => {
-    setWritten(text)
-    onChange({ say: text.trim() || sentenceOf(reached, judges), reached })
+  const editText = (text: string) => {
+    setDraft(text)
+    onChange({ say: text.trim() || describeSimpleGoal(reached, context), reached })
   }
   const { faultsMax } = reached
   return (
-    <div className="mt-2 flex flex-col gap-3" onBlur={() => setWritten(undefined)}>
-      <TextArea label={strings.goal()} maxLength={LONGEST} value={written ?? say} onChange={write} />
+    <div className="mt-2 flex flex-col gap-3" onBlur={() => setDraft(undefined)}>
+      <TextArea label={strings.goal()} maxLength={MAX_GOAL_CHARS} value={draft ?? say} onChange={editText} />
       <label className="flex flex-col gap-1 text-14 font-semibold">
-        {strings.wanted()}
+        {strings.condition()}
         <select
-          className={select}
-          value={wish ? keyOf(wish) : ''}
+          className={selectClass}
+          value={simple ? toOptionValue(simple) : ''}
           onChange={({ target }) => {
             const [kind = '', id = ''] = target.value.split(' ')
             if (kind === 'measure') choose({ kind: 'least', id, amount: 1 })
             else if (kind === 'breaks' || kind === 'holds') choose({ kind, id })
           }}
         >
-          {!wish && <option value="">{strings.asSet()}</option>}
+          {!simple && <option value="">{strings.keepCondition()}</option>}
           {(['breaks', 'holds'] as const).map((kind) => (
             <optgroup key={kind} label={strings[kind]()}>
-              {judges.verdicts.map(({ check, title }) => (
+              {context.verdicts.map(({ check, title }) => (
                 <option key={check} value={`${kind} ${check}`}>
-                  {strings[kind === 'breaks' ? 'isBroken' : 'isKept']({ promise: translate(title) })}
+                  {strings[kind === 'breaks' ? 'violatedOption' : 'holdsOption']({ promise: translate(title) })}
                 </option>
               ))}
             </optgroup>
           ))}
           <optgroup label={strings.measured()}>
-            {Object.keys(judges.measures).map((id) => (
+            {Object.keys(context.measures).map((id) => (
               <option key={id} value={`measure ${id}`}>
-                {getMetricLabel(id, judges.protocol.metrics)}
+                {getMetricLabel(id, context.protocol.metrics)}
               </option>
             ))}
           </optgroup>
         </select>
       </label>
-      {wish && isMeasured(wish) && (
+      {simple && isMetricGoal(simple) && (
         <div className="flex gap-2">
           <select
-            aria-label={strings.how()}
-            className={select}
-            value={wish.kind}
-            onChange={({ target }) => choose({ ...wish, kind: target.value as Limit })}
+            aria-label={strings.comparison()}
+            className={selectClass}
+            value={simple.kind}
+            onChange={({ target }) => choose({ ...simple, kind: target.value as GoalComparison })}
           >
-            {limits.map((limit) => (
-              <option key={limit} value={limit}>
-                {strings[limit]()}
+            {goalComparisons.map((comparison) => (
+              <option key={comparison} value={comparison}>
+                {strings[comparison]()}
               </option>
             ))}
           </select>
-          <Amount key={wish.id} amount={wish.amount} onChange={(amount) => choose({ ...wish, amount })} />
+          <AmountInput key={simple.id} amount={simple.amount} onChange={(amount) => choose({ ...simple, amount })} />
         </div>
       )}
       <Select
         label={strings.faults()}
         options={[
-          ...[...new Set([...FAULTS, faultsMax ?? 0])].map((count) => ({
+          ...[...new Set([...FAULT_COUNTS, faultsMax ?? 0])].map((count) => ({
             id: String(count),
             title: String(count),
           })),
@@ -114,27 +114,28 @@ export function GoalForm({ goal, judges, onChange }: GoalFormProps) {
   )
 }
 
-/** Undefined where nothing of the kind is said of this run, too. */
-function wishAmong({ verdicts, measures }: Judges, reached: ExerciseGoal['reached']): Wish | undefined {
-  const wish = wishOf(reached)
-  const isThere = wish && (isMeasured(wish) ? wish.id in measures : verdicts.some(({ check }) => check === wish.id))
-  return isThere ? wish : undefined
+/** Returns the goal as a `SimpleGoal`, or `undefined` if it is not one or the run lacks its guarantee or metric. */
+function findSimpleGoal({ verdicts, measures }: GoalContext, reached: ExerciseGoal['reached']): SimpleGoal | undefined {
+  const simple = toSimpleGoal(reached)
+  const isAvailable =
+    simple && (isMetricGoal(simple) ? simple.id in measures : verdicts.some(({ check }) => check === simple.id))
+  return isAvailable ? simple : undefined
 }
 
-const keyOf = (wish: Wish) => `${isMeasured(wish) ? 'measure' : wish.kind} ${wish.id}`
+const toOptionValue = (simple: SimpleGoal) => `${isMetricGoal(simple) ? 'measure' : simple.kind} ${simple.id}`
 
-/** While it is written it may be anything. */
-function Amount({ amount, onChange }: { amount: number; onChange: (amount: number) => void }) {
-  const [written, setWritten] = useState(String(amount))
+/** A number input that tolerates invalid text during typing and reports only finite numbers. */
+function AmountInput({ amount, onChange }: { amount: number; onChange: (amount: number) => void }) {
+  const [draft, setDraft] = useState(String(amount))
   return (
     <input
       type="number"
       step="any"
       aria-label={strings.amount()}
-      className={`${select} w-24`}
-      value={written}
+      className={`${selectClass} w-24`}
+      value={draft}
       onChange={({ target }) => {
-        setWritten(target.value)
+        setDraft(target.value)
         if (target.value !== '' && Number.isFinite(target.valueAsNumber)) onChange(target.valueAsNumber)
       }}
     />

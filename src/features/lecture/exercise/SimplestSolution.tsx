@@ -5,26 +5,26 @@ import { formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { SearchButton } from '../../fault-search/SearchButton.tsx'
 import { useFaultSearch } from '../../fault-search/useFaultSearch.ts'
 import { strings } from '../../fault-search/strings.ts'
-import { doneText } from './grades.ts'
+import { describeSolution } from './grade-table.ts'
 
-/** Students will find the plainest way to a goal, and it may not be the one that was meant. `given`: the run in which it is set. */
-export function SimplestSolution({ goal, given }: { goal: GoalSpec; given: Plan }) {
-  const search = useFaultSearch<GoalSolution>((seeker, seed, tell) =>
-    seeker.findSolution({ goal, authored: given.scenario }, seed, tell),
+/** Searches for a goal's simplest solution, so that the lecturer can spot unintended shortcuts. */
+export function SimplestSolution({ goal, basePlan }: { goal: GoalSpec; basePlan: Plan }) {
+  const search = useFaultSearch<GoalSolution>((searcher, seed, onProgress) =>
+    searcher.findSolution({ goal, authored: basePlan.scenario }, seed, onProgress),
   )
   const { state } = search
-  const way = state?.status === 'found' ? state.found : undefined
-  const count = way?.changeCount.faults ?? 0
+  const solution = state?.status === 'found' ? state.found : undefined
+  const count = solution?.changeCount.faults ?? 0
   return (
     <div className="mt-3">
       <SearchButton search={search} label={strings.findSolution()}>
         {state && strings.solutionProgress({ count: state.runs, number: formatNumber(state.runs) })}
       </SearchButton>
       <output className="mt-2 block text-14 empty:hidden">
-        {way && (
+        {solution && (
           <>
             {count > 0 ? strings.solution({ count }) : strings.solutionWithoutFault()}
-            <strong className="block">{doneText({ script: way.script }, given)}</strong>
+            <strong className="block">{describeSolution({ script: solution.script }, basePlan)}</strong>
             <span className="text-muted">{strings.tightenGoalHint()}</span>
           </>
         )}

@@ -12,58 +12,57 @@ import { downloadText, toSafeFileName } from '../../../ui/browser/download.ts'
 import { copyToClipboard } from '../../../ui/browser/clipboard.ts'
 import { useUi, type DrawerId } from '../../../ui/state/ui-store.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { marksOf, sortedByName, accountOf } from './grades.ts'
+import { buildGradeTable, sortByStudentName, summarizeSubmission } from './grade-table.ts'
 import { tableToCsv, tableToHtml, tableToTsv } from '../../../ui/browser/table-export.ts'
 import { strings } from './strings.ts'
 import { openSharedLink } from '../../../ui/state/workspace.ts'
 import { useOpener } from '../../../ui/state/usePlayer.ts'
-import { isReached } from './grade.ts'
+import { isPassingGrade } from './grade-submission.ts'
 
-interface HandInListProps {
+interface SubmissionTableProps {
   readonly rows: readonly SubmissionRow[]
-  /** The run of the exercise. */
-  readonly given: Plan
-  /** Where the list is shown: whoever has played a run comes back there. */
+  /** The plan of the run that the exercise starts from. */
+  readonly basePlan: Plan
+  /** The drawer that shows this list, to return to after playing a submission. */
   readonly drawer: DrawerId
   readonly onClear?: () => void
 }
 
-/** What has become of all that was handed in, on the page and as a table. */
-export function SubmissionTable({ rows, given, drawer, onClear }: HandInListProps) {
+export function SubmissionTable({ rows, basePlan, drawer, onClear }: SubmissionTableProps) {
   const [isByName, setByName] = useState(false)
   const entries = useMemo(() => {
-    const alike = findDuplicateSubmissions(rows)
-    const all = rows.map((row, at) => ({ row, number: at + 1, alike: alike[at] ?? {} }))
-    return isByName ? sortedByName(all) : all
+    const duplicatesByRow = findDuplicateSubmissions(rows)
+    const all = rows.map((row, index) => ({ row, number: index + 1, duplicates: duplicatesByRow[index] ?? {} }))
+    return isByName ? sortByStudentName(all) : all
   }, [rows, isByName])
-  const count = {
+  const totals = {
     count: rows.length,
-    reached: rows.filter(({ grade: judgement }) => isReached(judgement)).length,
-    open: rows.filter(({ grade: judgement }) => !judgement).length,
+    reached: rows.filter(({ grade }) => isPassingGrade(grade)).length,
+    open: rows.filter(({ grade }) => !grade).length,
   }
   const copy = async () => {
-    const table = marksOf(entries, given)
+    const table = buildGradeTable(entries, basePlan)
     const isCopied = await copyToClipboard(tableToTsv(table), tableToHtml(table))
     useUi.getState().showToast({ text: isCopied ? strings.tableCopied() : strings.tableNotCopied() })
   }
   const save = () => {
-    const name = toSafeFileName(strings.tableName({ title: translate(given.scenario.title) }), 'csv')
-    downloadText(name, tableToCsv(marksOf(entries, given)), 'text/csv')
+    const name = toSafeFileName(strings.tableName({ title: translate(basePlan.scenario.title) }), 'csv')
+    downloadText(name, tableToCsv(buildGradeTable(entries, basePlan)), 'text/csv')
   }
   return (
     <>
       <div className="mt-5 flex flex-wrap items-center justify-between gap-x-4">
         <div className="min-w-0 flex-1 font-semibold tabular-nums">
-          {/* Heard is how it ends, and not each step. */}
-          <output>{count.open === 0 && strings.summary(count)}</output>
-          {count.open > 0 && (
+          {/* Screen readers announce only the final result, not the progress. */}
+          <output>{totals.open === 0 && strings.summary(totals)}</output>
+          {totals.open > 0 && (
             <>
-              <p>{strings.summaryOpen(count)}</p>
+              <p>{strings.summaryPending(totals)}</p>
               <progress
-                aria-label={strings.played()}
+                aria-label={strings.progress()}
                 className="mt-1 block h-2 w-full max-w-120 accent-ink"
-                value={count.count - count.open}
-                max={count.count}
+                value={totals.count - totals.open}
+                max={totals.count}
               />
             </>
           )}
@@ -78,7 +77,7 @@ export function SubmissionTable({ rows, given, drawer, onClear }: HandInListProp
         <Select
           label={strings.order()}
           options={[
-            { id: '', title: strings.asTheyCame() },
+            { id: '', title: strings.bySubmissionOrder() },
             { id: 'name', title: strings.byName() },
           ]}
           value={isByName ? 'name' : ''}
@@ -93,55 +92,61 @@ export function SubmissionTable({ rows, given, drawer, onClear }: HandInListProp
         </Button>
       </div>
       <ol>
-        {entries.map(({ row, number, alike }) => (
-          <HandInRow key={row.link} row={row} number={number} {...alike} given={given} drawer={drawer} />
+        {entries.map(({ row, number, duplicates }) => (
+          <SubmissionItem
+            key={row.link}
+            row={row}
+            number={number}
+            {...duplicates}
+            basePlan={basePlan}
+            drawer={drawer}
+          />
         ))}
       </ol>
     </>
   )
 }
 
-interface HandInRowProps extends SubmissionDuplicates, Pick<HandInListProps, 'drawer'> {
+interface SubmissionItemProps extends SubmissionDuplicates, Pick<SubmissionTableProps, 'drawer'> {
   readonly row: SubmissionRow
-  /** From 1. */
+  /** The 1-based position in order of submission. */
   readonly number: number
-  /** As the exercise gives it. */
-  readonly given: Plan
+  readonly basePlan: Plan
 }
 
-const SHOWN = 12
+const LINK_PREFIX_CHARS = 12
 
-/** Who has handed in what, and what became of it. Remembered: a list may have hundreds, and one is judged after the other. */
-const HandInRow = memo(function HandInRow(props: HandInRowProps) {
-  const { row, number, sameSolution: sameActs, sameName, given, drawer } = props
-  const { link, grade: judgement } = row
+/** One row of the table. Memoized, because there may be hundreds, and the table updates after each grade. */
+const SubmissionItem = memo(function SubmissionItem(props: SubmissionItemProps) {
+  const { row, number, sameSolution, sameName, basePlan, drawer } = props
+  const { link, grade } = row
   const opener = useOpener()
-  const account = accountOf(row, { sameSolution: sameActs, sameName }, given)
-  const { isReached: isDone, result, done, why, remarks } = account
-  // By its beginning a link that is broken can be found where it came from.
-  const name = account.name || (judgement?.kind === 'broken' ? `${link.slice(0, SHOWN)}…` : strings.noName())
+  const summary = summarizeSubmission(row, { sameSolution, sameName }, basePlan)
+  const { isPassed, result, changes, why, remarks } = summary
+  // Show the start of a broken link, so that the lecturer can find it in the pasted text.
+  const name = summary.name || (grade?.kind === 'broken' ? `${link.slice(0, LINK_PREFIX_CHARS)}…` : strings.noName())
   const play = () =>
     opener.workspace(async () => {
-      const work = await openSharedLink(link)
+      const workspace = await openSharedLink(link)
       const toList = () => useUi.getState().openDrawer(drawer)
-      work.player.seekToStart()
-      work.player.play()
+      workspace.player.seekToStart()
+      workspace.player.play()
       useUi.getState().openDrawer(null)
-      const text = why === '' ? name : strings.says({ name, why })
-      return { ...work, notice: { text, actions: [{ label: strings.backToHandIns(), onClick: toList }] } }
+      const text = why === '' ? name : strings.quote({ name, why })
+      return { ...workspace, notice: { text, actions: [{ label: strings.backToSubmissions(), onClick: toList }] } }
     })
   return (
     <li className="flex items-start gap-3 border-b border-line py-3">
       <span className="w-7 shrink-0 text-end text-14 leading-6 text-muted tabular-nums">{number}</span>
       <div className="min-w-0 flex-1">
         <p className="flex flex-wrap items-baseline gap-x-3">
-          {judgement && <span className="font-bold wrap-anywhere">{name}</span>}
-          {judgement?.kind === 'judged' && (
-            <span className="text-14 text-muted">{strings.faultsAdded({ count: judgement.changeCount.faults })}</span>
+          {grade && <span className="font-bold wrap-anywhere">{name}</span>}
+          {grade?.kind === 'judged' && (
+            <span className="text-14 text-muted">{strings.faultsAdded({ count: grade.changeCount.faults })}</span>
           )}
         </p>
-        <p className={isDone ? 'font-semibold' : ''}>
-          {isDone && '✓ '}
+        <p className={isPassed ? 'font-semibold' : ''}>
+          {isPassed && '✓ '}
           {result}
         </p>
         {remarks.map((remark) => (
@@ -149,11 +154,16 @@ const HandInRow = memo(function HandInRow(props: HandInRowProps) {
             {remark}
           </p>
         ))}
-        {done !== '' && <p className="text-14 text-muted wrap-anywhere">{done}</p>}
+        {changes !== '' && <p className="text-14 text-muted wrap-anywhere">{changes}</p>}
         {why !== '' && <p className="mt-1 wrap-anywhere">{why}</p>}
       </div>
-      {judgement && judgement.kind !== 'broken' && (
-        <Button variant="outline" className="text-14" aria-label={strings.playOf({ name })} onClick={() => void play()}>
+      {grade && grade.kind !== 'broken' && (
+        <Button
+          variant="outline"
+          className="text-14"
+          aria-label={strings.playRun({ name })}
+          onClick={() => void play()}
+        >
           <Icon name="play" size={16} /> {strings.play()}
         </Button>
       )}

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { expectationOf, wishOf, type Wish } from './goal-options.ts'
+import { toGoalExpectation, toSimpleGoal, type SimpleGoal } from './goal-options.ts'
 
-test.each<[Wish]>([
+test.each<[SimpleGoal]>([
   [{ kind: 'breaks', id: 'linearizable' }],
   [{ kind: 'holds', id: 'linearizable' }],
   [{ kind: 'exactly', id: 'ackedLost', amount: 1 }],
   [{ kind: 'least', id: 'ackedLost', amount: 0 }],
   [{ kind: 'most', id: 'ok', amount: 3 }],
-])('%o is what it was when a lecture is opened again', (wish) => {
-  expect(wishOf({ expect: [expectationOf(wish)] })).toEqual(wish)
+])('round-trips %o through an expectation', (goal) => {
+  expect(toSimpleGoal({ expect: [toGoalExpectation(goal)] })).toEqual(goal)
 })
 
-test('what cannot be chosen is left as it is', () => {
-  const one = { check: 'x', holds: true }
-  expect(wishOf({ expect: [one, one] })).toBeUndefined()
-  expect(wishOf({ expect: [{ measure: 'ok', min: 1, max: 2 }] })).toBeUndefined()
+test('returns undefined for several conditions or a range', () => {
+  const condition = { check: 'x', holds: true }
+  expect(toSimpleGoal({ expect: [condition, condition] })).toBeUndefined()
+  expect(toSimpleGoal({ expect: [{ measure: 'ok', min: 1, max: 2 }] })).toBeUndefined()
 })

@@ -5,18 +5,19 @@ import { translate } from '../../../lib/i18n.ts'
 import { getMetricLabel } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 
-/** What a goal of one's own can ask for: one promise, or one measure. */
-export type Wish =
+/** A goal that the exercise form can express: a condition on one guarantee or one metric. */
+export type SimpleGoal =
   | { readonly kind: 'breaks' | 'holds'; readonly id: string }
-  | { readonly kind: Limit; readonly id: string; readonly amount: number }
+  | { readonly kind: GoalComparison; readonly id: string; readonly amount: number }
 
-export const limits = ['exactly', 'least', 'most'] as const
-export type Limit = (typeof limits)[number]
+export const goalComparisons = ['exactly', 'least', 'most'] as const
+export type GoalComparison = (typeof goalComparisons)[number]
 
-export const isMeasured = (wish: Wish): wish is Extract<Wish, { readonly amount: number }> => 'amount' in wish
+export const isMetricGoal = (goal: SimpleGoal): goal is Extract<SimpleGoal, { readonly amount: number }> =>
+  'amount' in goal
 
-/** Undefined for what only a scenario asks for: several things, or a range. */
-export function wishOf({ expect }: GoalSpec): Wish | undefined {
+/** Returns `undefined` if the goal has several conditions or a range, which only scenarios can define. */
+export function toSimpleGoal({ expect }: GoalSpec): SimpleGoal | undefined {
   const [only, ...others] = expect
   if (!only || others.length > 0) return undefined
   if ('check' in only) return { kind: only.holds ? 'holds' : 'breaks', id: only.check }
@@ -26,9 +27,9 @@ export function wishOf({ expect }: GoalSpec): Wish | undefined {
   return min === undefined && max !== undefined ? { kind: 'most', id, amount: max } : undefined
 }
 
-export function expectationOf(wish: Wish): Expectation {
-  if (!isMeasured(wish)) return { check: wish.id, holds: wish.kind === 'holds' }
-  const { kind, id, amount } = wish
+export function toGoalExpectation(goal: SimpleGoal): Expectation {
+  if (!isMetricGoal(goal)) return { check: goal.id, holds: goal.kind === 'holds' }
+  const { kind, id, amount } = goal
   return {
     measure: id,
     ...(kind !== 'most' && { min: amount }),
@@ -36,20 +37,20 @@ export function expectationOf(wish: Wish): Expectation {
   }
 }
 
-/** What can be said of a run: by it a goal is chosen. */
-export type Judges = RunResult & { readonly protocol: Protocol }
+/** A run's results, which list the guarantees and metrics that a goal can refer to. */
+export type GoalContext = RunResult & { readonly protocol: Protocol }
 
-const measured = { exactly: strings.measureExactly, least: strings.measureLeast, most: strings.measureMost }
+const metricSentences = { exactly: strings.measureExactly, least: strings.measureLeast, most: strings.measureMost }
 
-/** A goal in words, as long as nobody has written better ones. */
-export function sentenceOf(reached: GoalSpec, { verdicts, protocol }: Judges): string {
-  const wish = wishOf(reached)
-  if (!wish) return ''
-  if (isMeasured(wish))
-    return measured[wish.kind]({
-      measure: getMetricLabel(wish.id, protocol.metrics),
-      wanted: wish.amount,
+/** Returns the default description of a goal, or '' if it is not a `SimpleGoal`. */
+export function describeSimpleGoal(spec: GoalSpec, { verdicts, protocol }: GoalContext): string {
+  const goal = toSimpleGoal(spec)
+  if (!goal) return ''
+  if (isMetricGoal(goal))
+    return metricSentences[goal.kind]({
+      measure: getMetricLabel(goal.id, protocol.metrics),
+      wanted: goal.amount,
     })
-  const promise = translate(verdicts.find(({ check }) => check === wish.id)?.title ?? wish.id)
-  return strings[wish.kind === 'breaks' ? 'breakIt' : 'keepIt']({ promise })
+  const guarantee = translate(verdicts.find(({ check }) => check === goal.id)?.title ?? goal.id)
+  return strings[goal.kind === 'breaks' ? 'violateGoal' : 'holdGoal']({ promise: guarantee })
 }

@@ -10,101 +10,95 @@ import {
 } from '../../../runtime/exercise-grading/submissions.ts'
 import { isSameJsonValue } from '../../../runtime/share-link/edits.ts'
 import { findShareLinks } from '../../../runtime/share-link/find-links.ts'
-import type { PlacedPart } from '../editor/store.ts'
-import { openStory } from '../open-part.ts'
-import { judged } from './grade.ts'
+import type { PartItem } from '../editor/editor-store.ts'
+import { openPartRun } from '../open-part.ts'
+import { gradeSubmission } from './grade-submission.ts'
 import { yieldToBrowser } from '../../../ui/state/time-slicing.ts'
 
-/** What was handed in to one part, as long as the page is there. */
-interface HandIns {
+/** The submissions for one lecture part. Kept in memory only. */
+interface PartSubmissions {
   readonly part: LecturePart
   readonly exercise: ExerciseSpec
-  /** Its run. */
-  readonly given: Plan
-  /** Without any act: then it is no exercise. */
-  readonly isReachedAtOnce: boolean
+  readonly basePlan: Plan
+  readonly isAlreadySolved: boolean
   readonly rows: readonly SubmissionRow[]
 }
 
-interface Desk {
-  /** The place in the lecture whose exercise is looked at. */
+interface SubmissionsStore {
+  /** The key of the part whose submissions are shown. */
   readonly key: string | null
-  readonly all: Readonly<Record<string, HandIns>>
+  readonly byPart: Readonly<Record<string, PartSubmissions>>
 }
 
-export const useHandIns = create<Desk>()(() => ({ key: null, all: {} }))
+export const useSubmissions = create<SubmissionsStore>()(() => ({ key: null, byPart: {} }))
 
-export const closeHandIns = (): void => useHandIns.setState({ key: null })
+export const closeSubmissions = (): void => useSubmissions.setState({ key: null })
 
-/** What was judged by another goal, or in another run, is judged anew. Throws a `LinkError` for a part that cannot be opened. */
-export async function openHandIns({ key, part }: PlacedPart): Promise<void> {
+/** Shows a part's submissions, regrading them if its goal or run changed. Throws `LinkError`. */
+export async function openSubmissions({ key, part }: PartItem): Promise<void> {
   if (!part.goal) return
-  const there = useHandIns.getState().all[key]
-  if (there && isSameExercise(there.part, part)) return useHandIns.setState({ key })
-  const run = (await openStory(part)).player.run()
-  const given = run.plan
-  const exercise = { goal: part.goal.reached, authored: given.scenario }
-  const set = { part, exercise, given, isReachedAtOnce: isGoalAlreadyReached(run, exercise.goal) }
-  useHandIns.setState(({ all }) => {
-    const rows = (all[key]?.rows ?? []).map(({ link, count: times, labels: beside }) => ({
-      link,
-      count: times,
-      labels: beside,
-    }))
-    return { key, all: { ...all, [key]: { ...set, rows } } }
+  const current = useSubmissions.getState().byPart[key]
+  if (current && isSameExercise(current.part, part)) return useSubmissions.setState({ key })
+  const run = (await openPartRun(part)).player.run()
+  const basePlan = run.plan
+  const exercise = { goal: part.goal.reached, authored: basePlan.scenario }
+  const setup = { part, exercise, basePlan, isAlreadySolved: isGoalAlreadyReached(run, exercise.goal) }
+  useSubmissions.setState(({ byPart }) => {
+    const rows = (byPart[key]?.rows ?? []).map(({ link, count, labels }) => ({ link, count, labels }))
+    return { key, byPart: { ...byPart, [key]: { ...setup, rows } } }
   })
-  void judgeAll(key)
+  void gradePending(key)
 }
 
-const setIn = ({ scenario, variant, run, goal }: LecturePart) => [scenario, variant, run, goal?.reached]
-/** Whatever is said of it. */
-export const isSameExercise = (one: LecturePart, other: LecturePart): boolean =>
-  isSameJsonValue(setIn(one), setIn(other))
+const exerciseIdentity = ({ scenario, variant, run, goal }: LecturePart) => [scenario, variant, run, goal?.reached]
+/** Compares the runs and goals of two parts, ignoring their text. */
+export const isSameExercise = (a: LecturePart, b: LecturePart): boolean =>
+  isSameJsonValue(exerciseIdentity(a), exerciseIdentity(b))
 
-/** How many links there are in a text; they are judged one after the other. */
-export function takeHandIns(key: string, text: string): number {
+/** Adds the share links found in `text`, starts grading them, and returns how many were found. */
+export function importSubmissions(key: string, text: string): number {
   const links = findShareLinks(text)
-  change(key, (rows) => addSubmissions(rows, links))
-  void judgeAll(key)
+  updateRows(key, (rows) => addSubmissions(rows, links))
+  void gradePending(key)
   return links.length
 }
 
-/** These links and no others; what was judged before is not played again. */
-export function replaceHandIns(key: string, links: readonly string[]): void {
-  change(key, (before) => {
-    const judgements = new Map(before.map(({ link, grade: judgement }) => [link, judgement]))
+/** Replaces the submissions with `links`, reusing existing grades. */
+export function replaceSubmissions(key: string, links: readonly string[]): void {
+  updateRows(key, (before) => {
+    const grades = new Map(before.map(({ link, grade }) => [link, grade]))
     const rows = addSubmissions(
       [],
       links.map((link) => ({ link, label: '' })),
     )
-    return rows.map((row) => ({ ...row, grade: judgements.get(row.link) }))
+    return rows.map((row) => ({ ...row, grade: grades.get(row.link) }))
   })
-  void judgeAll(key)
+  void gradePending(key)
 }
 
-export const clearHandIns = (key: string): void => change(key, () => [])
+export const clearSubmissions = (key: string): void => updateRows(key, () => [])
 
-function change(key: string, how: (rows: readonly SubmissionRow[]) => readonly SubmissionRow[]): void {
-  const { all } = useHandIns.getState()
-  const there = all[key]
-  if (there) useHandIns.setState({ all: { ...all, [key]: { ...there, rows: how(there.rows) } } })
+function updateRows(key: string, updater: (rows: readonly SubmissionRow[]) => readonly SubmissionRow[]): void {
+  const { byPart } = useSubmissions.getState()
+  const current = byPart[key]
+  if (current) useSubmissions.setState({ byPart: { ...byPart, [key]: { ...current, rows: updater(current.rows) } } })
 }
 
-const busy = new Set<string>()
+const activeKeys = new Set<string>()
 
-async function judgeAll(key: string): Promise<void> {
-  if (busy.has(key)) return
-  busy.add(key)
+async function gradePending(key: string): Promise<void> {
+  if (activeKeys.has(key)) return
+  activeKeys.add(key)
   for (;;) {
-    const { exercise, rows = [] } = useHandIns.getState().all[key] ?? {}
-    const next = rows.find(({ grade: judgement }) => !judgement)
+    const { exercise, rows = [] } = useSubmissions.getState().byPart[key] ?? {}
+    const next = rows.find(({ grade }) => !grade)
     if (!exercise || !next) break
-    // A link that is rejected without a worker would otherwise never yield to the page.
+    // Yield explicitly: a link that is rejected without a worker call would never unblock the page.
     await yieldToBrowser()
-    const judgement = await judged(next.link, exercise)
-    // The goal may have been changed meanwhile.
-    if (useHandIns.getState().all[key]?.exercise === exercise)
-      change(key, (now) => withSubmissionGrade(now, next.link, judgement))
+    const result = await gradeSubmission(next.link, exercise)
+    // The exercise may have changed during grading.
+    if (useSubmissions.getState().byPart[key]?.exercise === exercise)
+      updateRows(key, (latest) => withSubmissionGrade(latest, next.link, result))
   }
-  busy.delete(key)
+  activeKeys.delete(key)
 }

@@ -8,11 +8,11 @@ import { createRewoundWorkspace } from '../../../ui/state/workspace-helpers.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { toggleCompare } from '../../runs/compare/pair.ts'
 import { addFix } from '../../lesson/fix.tsx'
-import { openIn } from '../open-part.ts'
+import { openLectureAt } from '../open-part.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { standAgain, course } from './sync.ts'
-import { follow } from './follow.ts'
-import { goToPart, turn } from './navigate.ts'
+import { restoreLecturePosition, lecturePositionSync } from './sync.ts'
+import { trackSlide } from './track-slide.ts'
+import { goToLecturePart, stepLecture } from './navigate.ts'
 
 const lecture: Lecture = {
   lecture: 1,
@@ -20,82 +20,81 @@ const lecture: Lecture = {
   parts: [{ scenario: 'A1' }, { scenario: 'C1', from: 1, to: 1 }],
 }
 
-/** What is asked or told, when, and beside what. */
-function seen({ origin, player }: Workspace): string {
+/** Summarizes the displayed scenario, time, caption, answer and comparison as one string. */
+function describeView({ origin, player }: Workspace): string {
   const { at, stop, beside, status } = player.getState()
-  const said = stop?.at === at ? (stop.stop.ask ?? stop.stop.say) : status
+  const text = stop?.at === at ? (stop.stop.ask ?? stop.stop.say) : status
   const run = isAuthoredRun(player.run().plan) ? 'as told' : 'changed'
-  return [origin.id, at, said, stop?.answer ?? 'open', run, beside ? 'with the fix' : 'alone'].join(' · ')
+  return [origin.id, at, text, stop?.answer ?? 'open', run, beside ? 'with the fix' : 'alone'].join(' · ')
 }
 
-/** A window, in which one piece of work takes the place of another. */
-class Page {
-  work: Workspace | undefined
-  private let: () => void = () => undefined
-  readonly put = (work: Workspace): void => {
-    this.let()
-    this.work = work
-    this.let = follow(work)
+class FakeWindow {
+  workspace: Workspace | undefined
+  private stopTracking: () => void = () => undefined
+  readonly show = (workspace: Workspace): void => {
+    this.stopTracking()
+    this.workspace = workspace
+    this.stopTracking = trackSlide(workspace)
   }
 
   get player() {
-    if (!this.work) throw new Error('nothing is shown yet')
-    return this.work.player
+    if (!this.workspace) throw new Error('no workspace is shown yet')
+    return this.workspace.player
   }
 
-  get seen() {
-    return this.work ? seen(this.work) : ''
+  get view() {
+    return this.workspace ? describeView(this.workspace) : ''
   }
 
-  async press(by: 1 | -1 = 1): Promise<void> {
-    if (this.work) await turn(this.work, this.put, by)
+  async press(direction: 1 | -1 = 1): Promise<void> {
+    if (this.workspace) await stepLecture(this.workspace, this.show, direction)
   }
 }
 
-async function begin(): Promise<Page> {
-  const page = new Page()
+async function startLecture(): Promise<FakeWindow> {
+  const page = new FakeWindow()
   useUi.setState({ toast: null })
-  await goToPart(lecture, 0, page.put)
+  await goToLecturePart(lecture, 0, page.show)
   return page
 }
 
-test('a clicker leads from the first question to the last, says that it is over, and back through the same', async () => {
-  const page = await begin()
-  const pressOn = async (by: 1 | -1) => {
-    const all: string[] = []
+test('steps through the whole lecture and back, reporting both ends', async () => {
+  const page = await startLecture()
+  const pressUntilToast = async (direction: 1 | -1) => {
+    const views: string[] = []
     useUi.setState({ toast: null })
-    while (!useUi.getState().toast && all.length < 50) {
-      // Whoever does not want to watch presses again.
-      if (page.player.getState().status !== 'playing') all.push(page.seen)
-      await page.press(by)
+    while (!useUi.getState().toast && views.length < 50) {
+      // A second press skips the playback.
+      if (page.player.getState().status !== 'playing') views.push(page.view)
+      await page.press(direction)
     }
-    return all
+    return views
   }
-  const forth = await pressOn(1)
+  const forward = await pressUntilToast(1)
   expect(useUi.getState().toast?.text).toBe('This is the end of the lecture.')
-  expect(forth.filter((scene) => scene.includes('with the fix'))).not.toEqual([])
-  expect(forth.at(-1)).toMatch(/^C1 .* skip/)
-  expect(await pressOn(-1)).toEqual(forth.toReversed())
+  expect(forward.filter((view) => view.includes('with the fix'))).not.toEqual([])
+  expect(forward.at(-1)).toMatch(/^C1 .* skip/)
+  expect(await pressUntilToast(-1)).toEqual(forward.toReversed())
   expect(useUi.getState().toast?.text).toBe('This is the beginning of the lecture.')
 })
 
-/** To the end of what is shown; what is asked on the way is passed by. */
-function watch({ player }: Page): void {
+/** Plays the displayed run to its end, skipping all questions. */
+function playToEnd({ player }: FakeWindow): void {
   while (player.getState().status !== 'ended') {
     player.seekToEnd()
     player.continueFromStop()
   }
 }
 
-const detours: Readonly<Record<string, (page: Page) => unknown>> = {
-  'an act': (page) => page.player.intervene({ do: 'crash', node: 'd2' }),
-  'an act that is watched for long': (page) => {
+const detours: Readonly<Record<string, (page: FakeWindow) => unknown>> = {
+  'an intervention': (page) => page.player.intervene({ do: 'crash', node: 'd2' }),
+  'an intervention played to the end': (page) => {
     page.player.intervene({ do: 'crash', node: 'd2' })
-    watch(page)
+    playToEnd(page)
   },
   'a step back': (page) => page.player.stepEvent(-1),
-  'a look at the beginning': (page) => page.player.seekToStart(),
-  'the fix': (page) => page.work && addFix(page.work),
+  'a rewind': (page) => page.player.seekToStart(),
+  'the fix': (page) => page.workspace && addFix(page.workspace),
   'two runs side by side': (page) => {
     page.player.seekToStart()
     page.player.intervene({ do: 'crash', node: 'd2' })
@@ -103,64 +102,63 @@ const detours: Readonly<Record<string, (page: Page) => unknown>> = {
     page.player.seekToEnd()
   },
   'another scenario': async (page) => {
-    page.put(await openPreset('E3'))
-    watch(page)
+    page.show(await openPreset('E3'))
+    playToEnd(page)
   },
 }
 
-test.each(Object.entries(detours))('after %s the lecture goes on where it stood', async (_, go) => {
-  const page = await begin()
-  for (let scene = 0; scene < 4; scene++) {
+test.each(Object.entries(detours))('returns to the current slide after %s', async (_, detour) => {
+  const page = await startLecture()
+  for (let slide = 0; slide < 4; slide++) {
     await page.press()
     if (page.player.getState().status === 'playing') await page.press()
-    const stood = page.seen
-    await go(page)
-    expect(page.seen).not.toBe(stood)
+    const before = page.view
+    await detour(page)
+    expect(page.view).not.toBe(before)
     await page.press()
-    expect(page.seen).toBe(stood)
+    expect(page.view).toBe(before)
   }
 })
 
-test('once the fix was seen to its end and put away, a press leads to the next part, not into the fix again', async () => {
-  const page = await begin()
+test('moves to the next part after the fix has been watched and closed', async () => {
+  const page = await startLecture()
   for (let presses = 0; presses < 50 && !page.player.getState().beside; presses++) await page.press()
-  expect(page.seen).toMatch(/^A1 .* with the fix$/)
-  watch(page)
+  expect(page.view).toMatch(/^A1 .* with the fix$/)
+  playToEnd(page)
   toggleCompare(page.player)
-  expect(page.seen).toMatch(/^A1 .* alone$/)
+  expect(page.view).toMatch(/^A1 .* alone$/)
   await page.press()
-  expect(page.seen).toMatch(/^C1 · /)
+  expect(page.view).toMatch(/^C1 · /)
 })
 
-test.each(['as told', 'with an act of one’s own on the page'])(
-  'a page that is loaded again, %s, shows what it showed, and the lecture goes on',
-  async (how) => {
-    const page = await begin()
-    for (let scene = 0; scene < 6; scene++) {
-      await page.press()
-      if (page.player.getState().status === 'playing') await page.press()
-      const stood = page.seen
-      const isChanged = how !== 'as told'
-      if (isChanged) page.player.intervene({ do: 'crash', node: 'd2' })
-      const { work } = page
-      const kept: unknown = work && JSON.parse(JSON.stringify(course.of(work)))
-      // What was kept of one's own, or what the address names.
-      const run = page.player.run()
-      const { runs } = page.player.getState()
-      const loaded =
-        isChanged && work ? { ...work, player: createPlayer({ run, runs, at: 0 }) } : await openIn(lecture, 0)
-      useLecturePosition.setState({ lecture: null, part: 0, slide: null, answers: [] })
-      await standAgain(loaded, kept)
-      page.put(loaded)
-      if (isChanged) await page.press()
-      expect(page.seen).toBe(stood)
-    }
-  },
-)
+test.each(['unedited', 'with a user edit'])('restores the slide after a reload (%s)', async (how) => {
+  const page = await startLecture()
+  for (let slide = 0; slide < 6; slide++) {
+    await page.press()
+    if (page.player.getState().status === 'playing') await page.press()
+    const before = page.view
+    const isChanged = how !== 'unedited'
+    if (isChanged) page.player.intervene({ do: 'crash', node: 'd2' })
+    const { workspace } = page
+    const stored: unknown = workspace && JSON.parse(JSON.stringify(lecturePositionSync.read(workspace)))
+    // Simulate reopening the autosave if the run was edited, and the URL otherwise.
+    const run = page.player.run()
+    const { runs } = page.player.getState()
+    const loaded =
+      isChanged && workspace
+        ? { ...workspace, player: createPlayer({ run, runs, at: 0 }) }
+        : await openLectureAt(lecture, 0)
+    useLecturePosition.setState({ lecture: null, part: 0, slide: null, answers: [] })
+    await restoreLecturePosition(loaded, stored)
+    page.show(loaded)
+    if (isChanged) await page.press()
+    expect(page.view).toBe(before)
+  }
+})
 
-test('a demo of one’s own is given to its end and goes on after a detour, though something was done in it after its words were written', async () => {
-  const work = await openPreset('E3')
-  const { player } = work
+test('presents a custom run edited after its annotations, and resumes after a detour', async () => {
+  const workspace = await openPreset('E3')
+  const { player } = workspace
   player.seek(3_000_000)
   player.intervene({ do: 'crash', node: 'n2' })
   player.annotate({ stops: [{ when: 4000, say: 'Now there are two.', ask: 'Who leads?' }] })
@@ -168,17 +166,17 @@ test('a demo of one’s own is given to its end and goes on after a detour, thou
   player.continueFromStop()
   player.seek(6_000_000)
   player.intervene({ do: 'crash', node: 'n3' })
-  const run = await linkTo(createRewoundWorkspace(work))
-  const page = new Page()
-  await goToPart({ lecture: 1, title: '', parts: [{ run }, { scenario: 'F1' }] }, 0, page.put)
+  const run = await linkTo(createRewoundWorkspace(workspace))
+  const page = new FakeWindow()
+  await goToLecturePart({ lecture: 1, title: '', parts: [{ run }, { scenario: 'F1' }] }, 0, page.show)
   await page.press()
   await page.press()
-  expect(page.seen).toMatch(/^E3 · 4000000 · Who leads/)
-  const stood = page.seen
+  expect(page.view).toMatch(/^E3 · 4000000 · Who leads/)
+  const before = page.view
   page.player.intervene({ do: 'crash', node: 'n1' })
-  watch(page)
+  playToEnd(page)
   await page.press()
-  expect(page.seen).toBe(stood)
-  for (let presses = 0; presses < 12 && page.seen.startsWith('E3'); presses++) await page.press()
-  expect(page.seen).toMatch(/^F1 · 0/)
+  expect(page.view).toBe(before)
+  for (let presses = 0; presses < 12 && page.view.startsWith('E3'); presses++) await page.press()
+  expect(page.view).toMatch(/^F1 · 0/)
 })

@@ -4,92 +4,91 @@ import { useUi } from '../../../ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
 import { markKept } from '../../saved-work/unsaved.ts'
 import { choose } from '../../lesson/store.ts'
-import { openIn, scenesIn, showScene } from '../open-part.ts'
+import { openLectureAt, getPartSlides, showSlide } from '../open-part.ts'
 import { isLecturePart, useLecturePosition, type LecturePosition } from '../../../ui/state/lecture-position.ts'
-import { sceneShown } from './follow.ts'
+import { getShownSlidePosition } from './track-slide.ts'
 import { strings } from './strings.ts'
 
-/** Shows another piece of work in this window. */
-export type Put = (work: Workspace) => unknown
+export type ShowWorkspace = (workspace: Workspace) => unknown
 
-/** In the audience's window. Within a lecture nobody is asked about what stood there: that would be before the audience. It is kept. */
-export const putInto =
-  (present: Workspace, opener: WorkspaceOpener): Put =>
-  (other) => {
-    if (isLecturePart(present) && useUi.getState().theme === 'projector') markKept(present)
-    return opener.workspace(() => Promise.resolve(other))
+/** Switches workspaces in the audience's window, skipping the unsaved-changes prompt during a lecture. */
+export const createWorkspaceSwitcher =
+  (current: Workspace, opener: WorkspaceOpener): ShowWorkspace =>
+  (next) => {
+    if (isLecturePart(current) && useUi.getState().theme === 'projector') markKept(current)
+    return opener.workspace(() => Promise.resolve(next))
   }
 
-/** While a part opens, nobody knows yet what would come after it. */
+/** Navigation is ignored while a part loads, because its slides are not known yet. */
 let isOpening = false
 
 /**
- * What a clicker's two buttons do, in either window: through all of a lecture, else from stop to stop. After whatever was looked at
- * meanwhile, the first press leads back to where the lecture stands.
+ * Handles the clicker's next (1) and previous (-1) buttons in either window. Steps through the lecture's slides, or
+ * through stops if there is no lecture. After a detour, the first press returns to the current slide.
  */
-export async function turn(work: Workspace, put: Put, by: 1 | -1): Promise<void> {
-  const { lecture, part: place, slide: scene } = useLecturePosition.getState()
-  const { player } = work
-  if (lecture && !isLecturePart(work)) {
-    // It has stops of its own: the lecture goes on beyond them.
+export async function stepLecture(workspace: Workspace, show: ShowWorkspace, direction: 1 | -1): Promise<void> {
+  const { lecture, part: partIndex, slide } = useLecturePosition.getState()
+  const { player } = workspace
+  if (lecture && !isLecturePart(workspace)) {
+    // Step through this other scenario's own stops first, then return to the lecture.
     const { status, at } = player.getState()
-    const isThrough = by === 1 ? status === 'ended' : at === 0
-    return isThrough ? backToLecture(put) : player.stepStop(by)
+    const isAtBoundary = direction === 1 ? status === 'ended' : at === 0
+    return isAtBoundary ? returnToLecture(show) : player.stepStop(direction)
   }
-  if (scene === null) return player.stepStop(by)
-  const shown = sceneShown(work)
-  const part = lecture?.parts[place]
-  const scenes = part ? scenesIn(work, part) : []
-  // Once the fix was seen to its end and put away, the part is over.
-  const isPutAway =
-    scenes[scene]?.isFixed === true && scene === scenes.length - 1 && scenes[shown ?? -1]?.kind === 'end'
-  if (!isPutAway && (shown === undefined || Math.floor(shown) !== scene)) return comeBack(work)
-  if (!lecture || !part) return player.stepStop(by)
-  const next = getSlideAction(
+  if (slide === null) return player.stepStop(direction)
+  const position = getShownSlidePosition(workspace)
+  const part = lecture?.parts[partIndex]
+  const slides = part ? getPartSlides(workspace, part) : []
+  // The part is finished once the fix has been played to its end and closed.
+  const isFixDismissed =
+    slides[slide]?.isFixed === true && slide === slides.length - 1 && slides[position ?? -1]?.kind === 'end'
+  if (!isFixDismissed && (position === undefined || Math.floor(position) !== slide)) return returnToSlide(workspace)
+  if (!lecture || !part) return player.stepStop(direction)
+  const action = getSlideAction(
     {
-      slides: scenes,
-      position: isPutAway && by === 1 ? scene : (shown ?? scene),
+      slides,
+      position: isFixDismissed && direction === 1 ? slide : (position ?? slide),
       isPlaying: player.getState().status === 'playing',
-      isFirst: place === 0,
-      isLast: place === lecture.parts.length - 1,
+      isFirst: partIndex === 0,
+      isLast: partIndex === lecture.parts.length - 1,
     },
-    by,
+    direction,
   )
-  if (next.to === 'nowhere') useUi.getState().showToast({ text: by === 1 ? strings.isOver() : strings.isBeginning() })
-  else if (next.to === 'play') player.continueFromStop()
-  else if (next.to === 'scene') {
-    showScene(work, scenes[next.slide])
-    useLecturePosition.setState({ slide: next.slide })
-  } else if (next.to === 'next') await goToPart(lecture, place + 1, put)
-  else await goToPart(lecture, place - 1, put, (all) => all.length - 1)
+  if (action.to === 'nowhere')
+    useUi.getState().showToast({ text: direction === 1 ? strings.atEnd() : strings.atStart() })
+  else if (action.to === 'play') player.continueFromStop()
+  else if (action.to === 'scene') {
+    showSlide(workspace, slides[action.slide])
+    useLecturePosition.setState({ slide: action.slide })
+  } else if (action.to === 'next') await goToLecturePart(lecture, partIndex + 1, show)
+  else await goToLecturePart(lecture, partIndex - 1, show, (partSlides) => partSlides.length - 1)
 }
 
-/** To the scene at which the lecture stands, in the work that it is a part of. */
-export function comeBack(work: Workspace): void {
-  const { lecture, part, slide: scene, answers } = useLecturePosition.getState()
-  // A go of one's own is over with it.
-  choose(work, { isTrying: false })
-  showScene(work, scenesIn(work, lecture?.parts[part] ?? {})[scene ?? 0], answers)
+/** Seeks back to the lecture's current slide. `workspace` must be the current part. */
+export function returnToSlide(workspace: Workspace): void {
+  const { lecture, part, slide, answers } = useLecturePosition.getState()
+  // Returning to the slide also closes the goal that the user was attempting.
+  choose(workspace, { isTrying: false })
+  showSlide(workspace, getPartSlides(workspace, lecture?.parts[part] ?? {})[slide ?? 0], answers)
 }
 
-/** To the part and the scene at which it stands, from other work. */
-export async function backToLecture(put: Put): Promise<void> {
-  const { lecture, part, slide: scene, answers } = useLecturePosition.getState()
-  if (lecture) await goToPart(lecture, part, put, () => scene ?? 0, answers)
+/** Reopens the lecture's current part and slide from another workspace. */
+export async function returnToLecture(show: ShowWorkspace): Promise<void> {
+  const { lecture, part, slide, answers } = useLecturePosition.getState()
+  if (lecture) await goToLecturePart(lecture, part, show, () => slide ?? 0, answers)
 }
 
-/** `at` chooses the scene; left out, it is the first. */
-export async function goToPart(
+export async function goToLecturePart(
   lecture: Lecture,
-  place: number,
-  put: Put,
-  at?: (scenes: readonly Slide[]) => number,
+  partIndex: number,
+  show: ShowWorkspace,
+  pickSlide?: (slides: readonly Slide[]) => number,
   answers?: LecturePosition['answers'],
 ): Promise<void> {
   if (isOpening) return
   isOpening = true
   try {
-    put(await openIn(lecture, place, at, answers))
+    show(await openLectureAt(lecture, partIndex, pickSlide, answers))
   } finally {
     isOpening = false
   }

@@ -1,16 +1,16 @@
 import { defineStrings } from '../../../lib/i18n.ts'
 
 export const strings = defineStrings('going', {
-  isOver: 'This is the end of the lecture.',
-  isBeginning: 'This is the beginning of the lecture.',
-  place: '{number} of {count}',
-  placeAndExercise: '{number} of {count} · exercise: {exercise}',
+  atEnd: 'This is the end of the lecture.',
+  atStart: 'This is the beginning of the lecture.',
+  position: '{number} of {count}',
+  positionAndExercise: '{number} of {count} · exercise: {exercise}',
   back: 'Back to the lecture',
   minutes: { one: '{count} minute', other: '{count} minutes' },
   parts: 'Parts of “{lecture}”',
   exercise: 'Exercise: {goal}',
   openingLecture: 'Opening the lecture',
-  exerciseAhead: 'Part {number} of this lecture is an exercise for you: “{goal}”',
+  upcomingExercise: 'Part {number} of this lecture is an exercise for you: “{goal}”',
   goToExercise: 'Go to it',
   change: 'Keep or change the lecture',
   leave: 'Leave the lecture',

@@ -1,7 +1,7 @@
 import { ScenarioError } from '../../../core/engine/errors.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { parseLecture, type LecturePart } from '../../../runtime/lecture/lecture.ts'
-import { openStory } from '../open-part.ts'
+import { openPartRun } from '../open-part.ts'
 import {
   isLecturePart,
   getLecturePosition,
@@ -9,81 +9,82 @@ import {
   useLecturePosition,
   enterLecturePosition,
 } from '../../../ui/state/lecture-position.ts'
-import { tellsOf, storyOf, storyPlace } from '../story.ts'
-import { noteScene } from './follow.ts'
+import { setAuthoredRun, resolveAuthoredRun, indexOfAuthoredRun } from '../authored-run.ts'
+import { updateCurrentSlide } from './track-slide.ts'
 import * as v from 'valibot'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
-import { positionSchema, type StoredPosition } from './position-schema.ts'
-import { comeBack } from './navigate.ts'
+import { lecturePositionSchema, type StoredLecturePosition } from './position-schema.ts'
+import { returnToSlide } from './navigate.ts'
 import { setExercise } from '../../lesson/task.ts'
 import { keepGiven } from '../../saved-work/last-session.ts'
 
-/** What the work does not say: which of its acts are the story's, and what the audience is to do in it. */
-async function learnPart(work: Workspace, part: LecturePart | undefined): Promise<void> {
+/** Restores the data that a serialized workspace lacks: the part's authored run and its exercise. */
+async function restorePartContext(workspace: Workspace, part: LecturePart | undefined): Promise<void> {
   if (!part?.goal && part?.run === undefined) return
-  const story = await openStory(part)
-  tellsOf(work, story.player.run())
-  if (part.goal) setExercise(work, part.goal, story)
+  const authored = await openPartRun(part)
+  setAuthoredRun(workspace, authored.player.run())
+  if (part.goal) setExercise(workspace, part.goal, authored)
 }
 
-/** Reads and restores the position in the current lecture. */
-export interface Course {
-  /** Undefined: nothing is. */
-  of(work: Workspace): StoredPosition | undefined
-  /** As another window has it; without the lecture, it is the one that is known. */
-  take(work: Workspace, going: StoredPosition): unknown
+export interface PositionSync {
+  /** Returns `undefined` if nothing is being presented. */
+  read(workspace: Workspace): StoredLecturePosition | undefined
+  /** Applies a position from another window. If it includes no lecture, the current one is used. */
+  apply(workspace: Workspace, position: StoredLecturePosition): unknown
 }
 
-/** All windows go through a lecture together, and one that is loaded again goes on with it. */
-export const course: Course = {
-  of: (work) => {
-    noteScene(work)
-    const { lecture, part, slide: scene, answers } = useLecturePosition.getState()
-    if (!lecture && scene === null) return undefined
-    const isAside = lecture !== null && !isLecturePart(work)
+/** Syncs the lecture position between windows and across reloads. */
+export const lecturePositionSync: PositionSync = {
+  read: (workspace) => {
+    updateCurrentSlide(workspace)
+    const { lecture, part, slide, answers } = useLecturePosition.getState()
+    if (!lecture && slide === null) return undefined
+    const isAside = lecture !== null && !isLecturePart(workspace)
     return {
       part,
-      ...(scene !== null && { scene }),
-      answers: answers.map(([stop, given]) => [stop, given]),
+      ...(slide !== null && { scene: slide }),
+      answers: answers.map(([stop, answer]) => [stop, answer]),
       ...(isAside && { isAside }),
       lecture,
     }
   },
-  take: async (work, { lecture: told, part, scene = null, answers = [], isAside }) => {
+  apply: async (workspace, { lecture: received, part, scene: slide = null, answers = [], isAside }) => {
     try {
-      const lecture = told === undefined ? useLecturePosition.getState().lecture : told && parseLecture(told)
-      const now = { lecture, part, slide: scene, answers }
-      useLecturePosition.setState(now)
-      const isNew = getLecturePosition(work) === undefined
-      if (!isAside) setLecturePosition(now, work)
-      if (!isAside && isNew) await learnPart(work, lecture?.parts[part])
+      const lecture =
+        received === undefined ? useLecturePosition.getState().lecture : received && parseLecture(received)
+      const position = { lecture, part, slide, answers }
+      useLecturePosition.setState(position)
+      const isNew = getLecturePosition(workspace) === undefined
+      if (!isAside) setLecturePosition(position, workspace)
+      if (!isAside && isNew) await restorePartContext(workspace, lecture?.parts[part])
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error
     }
   },
 }
 
-/** Keeps for a reload where the lecture stands while that work is shown, until the returned function is called. */
-export function keepStanding(work: Workspace): () => void {
-  const keep = () => keepGiven(course.of(work))
-  keep()
-  const stops = [
-    useLecturePosition.subscribe(keep),
+/** Stores the lecture position on every change, to survive a reload. Returns a function that stops this. */
+export function persistLecturePosition(workspace: Workspace): () => void {
+  const save = () => keepGiven(lecturePositionSync.read(workspace))
+  save()
+  const unsubscribers = [
+    useLecturePosition.subscribe(save),
     useUi.subscribe(({ theme }, before) => {
-      if (theme !== before.theme) keep()
+      if (theme !== before.theme) save()
     }),
   ]
-  return () => stops.forEach((stop) => stop())
+  return () => unsubscribers.forEach((unsubscribe) => unsubscribe())
 }
 
-/** The lecture stands where it stood before the page was loaded again, and so does `work`, unless something else was looked at. */
-export async function standAgain(work: Workspace, kept: unknown): Promise<void> {
-  const { success, output } = v.safeParse(positionSchema, kept)
+/** Restores the lecture position after a reload, and seeks to its slide unless another run was displayed. */
+export async function restoreLecturePosition(workspace: Workspace, stored: unknown): Promise<void> {
+  const { success, output } = v.safeParse(lecturePositionSchema, stored)
   if (!success) return
-  await course.take(work, output)
-  enterLecturePosition(work)
+  await lecturePositionSync.apply(workspace, output)
+  enterLecturePosition(workspace)
   if (output.isAside || output.scene === undefined) return
-  const isStory = work.player.getState().shown === storyPlace(work)
-  if (isStory || isFixedVersion(storyOf(work), work.player.run(), work)) comeBack(work)
+  const isAuthoredShown = workspace.player.getState().shown === indexOfAuthoredRun(workspace)
+  if (isAuthoredShown || isFixedVersion(resolveAuthoredRun(workspace), workspace.player.run(), workspace))
+    returnToSlide(workspace)
 }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { Button } from '../../../ui/components/Button.tsx'
-import { minutesOf } from '../../lecture/part-info.ts'
+import { getPartMinutes } from '../../lecture/part-info.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { keepTalk, keptTalk, behindMs, clockText, elapsedMs, leftMs, targetMinutesMax } from './talk-timer.ts'
 import { strings } from './strings.ts'
@@ -15,7 +15,7 @@ export function Clock({ lecture }: { lecture: string }) {
     return () => clearInterval(timer)
   }, [])
   const { lecture: going, part } = useLecturePosition()
-  const planned = going?.parts.map(minutesOf)
+  const planned = going?.parts.map(getPartMinutes)
   // A lecture is as long as its parts.
   const wholeMinutes = planned?.reduce((sum, minutes) => sum + minutes, 0) ?? talk.targetMinutes
   const left = leftMs({ ...talk, targetMinutes: wholeMinutes }, nowMs)

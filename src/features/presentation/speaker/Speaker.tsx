@@ -1,8 +1,8 @@
 import { useEffect, useState, useSyncExternalStore } from 'react'
 import { translate } from '../../../lib/i18n.ts'
-import { PlaceInLecture } from '../../lecture/playback/LecturePosition.tsx'
-import { follow } from '../../lecture/playback/follow.ts'
-import { turn } from '../../lecture/playback/navigate.ts'
+import { LectureMenu } from '../../lecture/playback/LectureMenu.tsx'
+import { trackSlide } from '../../lecture/playback/track-slide.ts'
+import { stepLecture } from '../../lecture/playback/navigate.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 import { getWorkspaceTitle } from '../../../ui/state/workspace-helpers.ts'
 import { join, useHall } from '../state.ts'
@@ -28,9 +28,9 @@ export function Speaker({ lecture }: { lecture: string }) {
   useTheme()
   useEffect(() => void join(lecture), [lecture])
   const inStep = useInStep(lecture, 'speaker', work, setWork)
-  useEffect(() => work && follow(work), [work])
+  useEffect(() => work && trackSlide(work), [work])
   useEffect(() => work && tickWhilePlaying(work.player), [work])
-  const turnTo = useStableCallback((by: 1 | -1) => void (work && turn(work, setWork, by)))
+  const turnTo = useStableCallback((by: 1 | -1) => void (work && stepLecture(work, setWork, by)))
   useEffect(() => work && listenToKeys(work.player, turnTo), [work, turnTo])
   const title = work && translate(getWorkspaceTitle(work))
   useEffect(() => {
@@ -41,7 +41,7 @@ export function Speaker({ lecture }: { lecture: string }) {
       <header className="speaker-header">
         <Logo />
         <h1 className="min-w-0 truncate text-18 font-bold">{title ?? strings.speaker()}</h1>
-        {work && <PlaceInLecture work={work} put={setWork} hasMinutes />}
+        {work && <LectureMenu workspace={work} showWorkspace={setWork} showsMinutes />}
         <Audience inStep={inStep} />
         <Clock lecture={lecture} />
       </header>

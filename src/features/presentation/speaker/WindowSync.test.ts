@@ -37,11 +37,11 @@ class Page {
 
   constructor(air: Air, role: Role, work?: Workspace) {
     const course = {
-      of: (shown: Workspace) => {
+      read: (shown: Workspace) => {
         const part = this.parts.get(shown)
         return part === undefined ? undefined : { part, lecture: 'Tuesday' }
       },
-      take: (shown: Workspace, { part }: { part: number }) => void this.parts.set(shown, part),
+      apply: (shown: Workspace, { part }: { part: number }) => void this.parts.set(shown, part),
     }
     this.inStep = new WindowSync({ role, hall: this.hall, course, put: (other) => this.show(other) })
     const leave = this.inStep.takePart(air.open)

@@ -11,13 +11,13 @@ import type { Workspace } from '../../../ui/state/workspace.ts'
 import { readMessage, type Message, type Role, type State, type Channel, broadcast } from './messages.ts'
 import { newId } from '../../saved-work/records.ts'
 import { useEffect, useMemo } from 'react'
-import { course, type Course } from '../../lecture/playback/sync.ts'
+import { lecturePositionSync, type PositionSync } from '../../lecture/playback/sync.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 
 interface Part {
   readonly role: Role
   readonly hall: StoreApi<Hall>
-  readonly course: Course
+  readonly course: PositionSync
   /** Shows another piece of work, which comes back by `hold`. */
   readonly put: (work: Workspace) => void
 }
@@ -143,7 +143,7 @@ export class WindowSync {
     if (this.work !== work || this.nameOf(work) !== piece) return
     this.known = piece
     const { turn, by } = this
-    const going = this.part.course.of(work)
+    const going = this.part.course.read(work)
     this.channel?.send({
       ...this.head(),
       type: 'state',
@@ -190,7 +190,7 @@ export class WindowSync {
     if (this.opening === piece) this.opening = undefined
     if (!taken || this.awaited?.piece !== piece) return
     this.call(taken.player, piece)
-    if (state.going) this.part.course.take(taken, state.going)
+    if (state.going) this.part.course.apply(taken, state.going)
     if (taken === this.work) this.follow(this.awaited)
     else this.part.put(taken)
   }
@@ -203,7 +203,7 @@ export class WindowSync {
     this.awaited = undefined
     this.isFollowing = true
     this.part.hall.setState({ isDark: state.isDark })
-    if (this.work && state.going) this.part.course.take(this.work, state.going)
+    if (this.work && state.going) this.part.course.apply(this.work, state.going)
     if (this.work && !standsThere(this.work.player, state)) {
       this.work.player.setSession(applyPlayerPosition(this.work.player.session(), state.standing), state.isPlaying)
     }
@@ -258,7 +258,7 @@ export function useInStep(
   put: (work: Workspace) => void,
 ): WindowSync {
   const onPut = useStableCallback(put)
-  const inStep = useMemo(() => new WindowSync({ role, hall, course, put: onPut }), [role, onPut])
+  const inStep = useMemo(() => new WindowSync({ role, hall, course: lecturePositionSync, put: onPut }), [role, onPut])
   useEffect(() => {
     if (lecture === null) return undefined
     const takePart = () => inStep.takePart((hear) => broadcast(lecture, hear))

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { isRecord } from '../../../core/engine/errors.ts'
 import { integerRangeSchema } from '../../../core/engine/schema.ts'
 import type { PlayerPosition } from '../../../runtime/player/sync.ts'
-import { positionSchema } from '../../lecture/playback/position-schema.ts'
+import { lecturePositionSchema } from '../../lecture/playback/position-schema.ts'
 
 /**
  * What the windows of one lecture say to each other. The order of what happens in them is that of a Lamport clock: every act takes
@@ -25,7 +25,7 @@ const messageSchema = v.variant('type', [
     work: v.optional(v.unknown()),
     isPlaying: v.boolean(),
     isDark: v.boolean(),
-    going: v.optional(positionSchema),
+    going: v.optional(lecturePositionSchema),
     standing: v.custom<PlayerPosition>(isRecord),
   }),
 ])

@@ -9,31 +9,30 @@ import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { type PlacedPart, changePart } from '../editor/store.ts'
+import { type PartItem, updatePart } from '../editor/editor-store.ts'
 import { GoalForm } from './GoalForm.tsx'
-import { openHandIns } from './submissions-store.ts'
+import { openSubmissions } from './submissions-store.ts'
 import { SimplestSolution } from './SimplestSolution.tsx'
 import { strings } from './strings.ts'
 import { complain } from '../../share/open.ts'
-import { sentenceOf, type Judges } from './goal-options.ts'
+import { describeSimpleGoal, type GoalContext } from './goal-options.ts'
 
-/** What the audience is to bring about in a part, if anything. */
-export function Exercise({ place }: { place: PlacedPart }) {
-  const { key, part } = place
-  const work = useWorkspace()
+export function ExerciseEditor({ item }: { item: PartItem }) {
+  const { key, part } = item
+  const workspace = useWorkspace()
   usePlayerState()
   const id = useId()
-  const run = work.player.run()
+  const run = workspace.player.run()
   const end = simulateToTime(run.timeline, run.plan.endsAt)
-  const { protocol } = work
-  const judges: Judges = { verdicts: verdictsAt(run, end), measures: metricsAt(run, end), protocol }
-  const set = (goal?: ExerciseGoal) =>
-    changePart(key, ({ goal: _goal, ...before }) => ({ ...before, ...(goal && { goal }) }))
+  const { protocol } = workspace
+  const context: GoalContext = { verdicts: verdictsAt(run, end), measures: metricsAt(run, end), protocol }
+  const setGoal = (goal?: ExerciseGoal) =>
+    updatePart(key, ({ goal: _goal, ...rest }) => ({ ...rest, ...(goal && { goal }) }))
   const { goal } = part
-  const own = goalOfScenario(work)
-  const begin = () => {
-    const reached = firstWish(judges)
-    set({ say: sentenceOf(reached, judges), reached })
+  const scenarioGoal = getScenarioGoal(workspace)
+  const addCustomGoal = () => {
+    const reached = createDefaultGoal(context)
+    setGoal({ say: describeSimpleGoal(reached, context), reached })
   }
   return (
     <section aria-labelledby={id} className="my-4 border-y border-line py-3">
@@ -42,40 +41,40 @@ export function Exercise({ place }: { place: PlacedPart }) {
       </p>
       {goal ? (
         <>
-          <GoalForm goal={goal} judges={judges} onChange={set} />
+          <GoalForm goal={goal} context={context} onChange={setGoal} />
           {isGoalAlreadyReached(run, goal.reached) ? (
             <p role="alert" className="mt-2 text-14 font-semibold text-lost">
-              {strings.isReachedAtOnce()}
+              {strings.alreadyReached()}
             </p>
           ) : (
             <SimplestSolution
               key={JSON.stringify([goal.reached, run.plan.scenario])}
               goal={goal.reached}
-              given={run.plan}
+              basePlan={run.plan}
             />
           )}
           <div className="mt-2 flex flex-wrap items-center justify-between gap-2">
-            <Button variant="link" className="text-14" onClick={() => set()}>
+            <Button variant="link" className="text-14" onClick={() => setGoal()}>
               {strings.remove()}
             </Button>
-            <Button variant="outline" className="text-14" onClick={() => void openHandIns(place).catch(complain)}>
-              {strings.handIns()}
+            <Button variant="outline" className="text-14" onClick={() => void openSubmissions(item).catch(complain)}>
+              {strings.submissions()}
             </Button>
           </div>
         </>
       ) : (
         <>
           <p className="text-14 text-muted">{strings.exerciseHint()}</p>
-          {own && (
+          {scenarioGoal && (
             <div className="mt-2 flex items-center gap-3">
-              <p className="min-w-0 flex-1">{translate(own.say)}</p>
-              <Button variant="outline" className="text-14" onClick={() => set(own)}>
-                {strings.setThis()}
+              <p className="min-w-0 flex-1">{translate(scenarioGoal.say)}</p>
+              <Button variant="outline" className="text-14" onClick={() => setGoal(scenarioGoal)}>
+                {strings.setGoal()}
               </Button>
             </div>
           )}
-          <Button variant="link" className="text-14" onClick={begin}>
-            {strings.ownGoal()}
+          <Button variant="link" className="text-14" onClick={addCustomGoal}>
+            {strings.customGoal()}
           </Button>
         </>
       )}
@@ -83,20 +82,20 @@ export function Exercise({ place }: { place: PlacedPart }) {
   )
 }
 
-/** As long as the run is that of the scenario. */
-function goalOfScenario({ origin, player }: Workspace): ExerciseGoal | undefined {
+/** Returns the scenario's own goal, unless the run has been modified. */
+function getScenarioGoal({ origin, player }: Workspace): ExerciseGoal | undefined {
   const { goal: say, reached } = origin.lesson ?? {}
   const { scenario } = player.run().plan
   const { script, knobs = {}, rulesOff = [] } = scenario
-  const isItsOwn =
+  const isUnmodified =
     findChangedLockedFields(scenario, origin).length === 0 &&
     isSameJsonValue([script, knobs, rulesOff], [origin.script, origin.knobs ?? {}, origin.rulesOff ?? []])
-  return say !== undefined && reached && isItsOwn ? { say, reached } : undefined
+  return say !== undefined && reached && isUnmodified ? { say, reached } : undefined
 }
 
-/** Something that the run does not bring about by itself. */
-function firstWish({ verdicts }: Judges): GoalSpec {
-  const kept = verdicts.find(({ holds }) => holds === true)
-  const { check = '' } = kept ?? verdicts[0] ?? {}
-  return { expect: [{ check, holds: kept === undefined }], faultsMax: 1 }
+/** Returns a goal that the run does not already reach. */
+function createDefaultGoal({ verdicts }: GoalContext): GoalSpec {
+  const holding = verdicts.find(({ holds }) => holds === true)
+  const { check = '' } = holding ?? verdicts[0] ?? {}
+  return { expect: [{ check, holds: holding === undefined }], faultsMax: 1 }
 }

@@ -5,35 +5,35 @@ import type { Scenario } from '../../../core/engine/scenario.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
 import { replaySolution } from '../../../runtime/exercise-grading/grade.ts'
 import { findDuplicateSubmissions, type SubmissionRow } from '../../../runtime/exercise-grading/submissions.ts'
-import { marksOf, sortedByName } from './grades.ts'
+import { buildGradeTable, sortByStudentName } from './grade-table.ts'
 
 const scenario = await loadScenario('E3')
 const protocol = await loadProtocol(scenario.protocol)
-const given = createPlan(scenario, protocol)
+const basePlan = createPlan(scenario, protocol)
 const { reached: goal = { expect: [] }, solution = [] } = scenario.lesson ?? {}
 
-function handedIn(name: string, changes: Partial<Scenario>): SubmissionRow {
-  const done = { script: scenario.script, knobs: scenario.knobs ?? {}, rulesOff: [], ...changes }
-  const { checksum: _, ...tried } = replaySolution(done, { goal, authored: given.scenario }, protocol)
+function createSubmission(name: string, changes: Partial<Scenario>): SubmissionRow {
+  const attempt = { script: scenario.script, knobs: scenario.knobs ?? {}, rulesOff: [], ...changes }
+  const { checksum: _, ...outcome } = replaySolution(attempt, { goal, authored: basePlan.scenario }, protocol)
   return {
     link: `#${name}`,
     count: 1,
     labels: [],
-    grade: { kind: 'judged', ...tried, solution: done, hasChecksumMismatch: false, name, why: `So says ${name}.` },
+    grade: { kind: 'judged', ...outcome, solution: attempt, hasChecksumMismatch: false, name, why: `So says ${name}.` },
   }
 }
 
-test('whoever handed something in has a row: who, whether it is reached, how, and why', () => {
+test('builds one row per submission with its name, result, changes and explanation', () => {
   const rows: readonly SubmissionRow[] = [
-    handedIn('Zoë', { script: solution }),
+    createSubmission('Zoë', { script: solution }),
     {
       link: '#broken',
       count: 2,
       labels: ['Cleo'],
       grade: { kind: 'broken', problem: 'The link is cut short.' },
     },
-    handedIn('Émile', { script: scenario.script.slice(0, 1), knobs: { ...scenario.knobs, ack: 'majority' } }),
-    handedIn('Ana', { script: solution }),
+    createSubmission('Émile', { script: scenario.script.slice(0, 1), knobs: { ...scenario.knobs, ack: 'majority' } }),
+    createSubmission('Ana', { script: solution }),
     { link: '#open', count: 1, labels: [] },
     {
       link: '#F1',
@@ -42,12 +42,12 @@ test('whoever handed something in has a row: who, whether it is reached, how, an
       grade: { kind: 'elsewhere', title: 'Split votes', name: 'ana', why: '' },
     },
   ]
-  const alike = findDuplicateSubmissions(rows)
-  const entries = rows.map((row, at) => ({ row, number: at + 1, alike: alike[at] ?? {} }))
-  const [heading, ...marks] = marksOf(sortedByName(entries), given)
+  const duplicates = findDuplicateSubmissions(rows)
+  const entries = rows.map((row, index) => ({ row, number: index + 1, duplicates: duplicates[index] ?? {} }))
+  const [heading, ...grades] = buildGradeTable(sortByStudentName(entries), basePlan)
   const columns = ['Number', 'Name', 'Reached', 'Result', 'What was done', 'Why', 'Remarks', 'Link']
   expect(heading).toEqual(columns)
-  expect(marks.map((mark) => mark.slice(0, -1).join(' | '))).toEqual([
+  expect(grades.map((cells) => cells.slice(0, -1).join(' | '))).toEqual([
     '6 | ana | no | Another scenario: “Split votes”. |  |  | Number 4 has the same name.',
     '4 | Ana | yes | Reached | At 5.15 s: Fire the step down timer of S1 | So says Ana. | Exactly the same was done in number 1.',
     '2 | Cleo | cannot be judged | The link is cut short. |  |  | This link was handed in 2 times.',

@@ -3,23 +3,29 @@ import { DropIndicator, GridList, GridListItem, useDragAndDrop, type DropItem } 
 import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { PartRow, type PartRowProps } from './PartRow.tsx'
-import { type Spot, addPart, moveParts, removeLecture, useIsKept, useMaking } from './store.ts'
-import { useTitle } from '../part-info.ts'
+import {
+  type DropPosition,
+  addPart,
+  moveParts,
+  deleteEditedLecture,
+  useIsLectureSaved,
+  useLectureEditor,
+} from './editor-store.ts'
+import { usePartTitle } from '../part-info.ts'
 import { strings } from './strings.ts'
 
-/** What a picture carries while it is dragged: a part, and what it is called. */
-export const dragType = 'application/x-faultline-part'
-export interface Carried {
+/** The drag data type for a scenario thumbnail. Its payload is a `DraggedPart` as JSON. */
+export const PART_DRAG_TYPE = 'application/x-faultline-part'
+export interface DraggedPart {
   readonly part: LecturePart
   readonly title: string
 }
 
-/** The parts in their order. */
-export function Parts() {
-  const places = useMaking((making) => making.places)
-  const isKept = useIsKept()
+export function PartList() {
+  const parts = useLectureEditor((state) => state.items)
+  const isSaved = useIsLectureSaved()
   const isDragging = useRef(false)
-  // Escape gives up a move by keyboard, and not the page with it.
+  // During a keyboard drag, Escape must cancel the drag without closing the editor.
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.key === 'Escape' && isDragging.current) event.preventDefault()
@@ -28,16 +34,16 @@ export function Parts() {
     return () => removeEventListener('keydown', onKey, { capture: true })
   }, [])
   const { dragAndDropHooks } = useDragAndDrop({
-    // By its handle alone: the rest of a part can be written in.
+    // Drag only by the handle, because the rest of the row contains inputs.
     pointerDragSource: 'handle',
-    // Within the list the keys say it all.
-    getItems: (keys) => [...keys].map(() => ({ [dragType]: '' })),
+    // Reordering needs only the keys, so the payload is empty.
+    getItems: (keys) => [...keys].map(() => ({ [PART_DRAG_TYPE]: '' })),
     onDragStart: () => (isDragging.current = true),
     onDragEnd: () => (isDragging.current = false),
-    onReorder: ({ keys, target }) => moveParts(keys, spotOf(target)),
-    acceptedDragTypes: [dragType],
-    onInsert: ({ items, target }) => void take(items, spotOf(target)),
-    onRootDrop: ({ items }) => void take(items),
+    onReorder: ({ keys, target }) => moveParts(keys, toDropPosition(target)),
+    acceptedDragTypes: [PART_DRAG_TYPE],
+    onInsert: ({ items, target }) => void addDroppedParts(items, toDropPosition(target)),
+    onRootDrop: ({ items }) => void addDroppedParts(items),
     renderDropIndicator: (target) => (
       <DropIndicator target={target} className="-mt-2.5 mb-1.5 h-1 rounded-pill outline-none data-drop-target:bg-ink" />
     ),
@@ -57,12 +63,18 @@ export function Parts() {
           </div>
         )}
       >
-        {places.map((place, at) => (
-          <Item key={place.key} id={place.key} place={place} number={at + 1} isLast={at === places.length - 1} />
+        {parts.map((item, index) => (
+          <PartListItem
+            key={item.key}
+            id={item.key}
+            item={item}
+            number={index + 1}
+            isLast={index === parts.length - 1}
+          />
         ))}
       </GridList>
-      {isKept && (
-        <Button variant="link" className="mt-4 text-14" onClick={removeLecture}>
+      {isSaved && (
+        <Button variant="link" className="mt-4 text-14" onClick={deleteEditedLecture}>
           {strings.deleteLecture()}
         </Button>
       )}
@@ -70,25 +82,25 @@ export function Parts() {
   )
 }
 
-/** Whoever walks through the list hears what the part is called. */
-function Item({ id, place, number, isLast }: PartRowProps & { readonly id: string }) {
-  const title = useTitle(place.part)
+/** A row of the part list. Sets `textValue`, so that screen readers announce the part's title. */
+function PartListItem({ id, item, number, isLast }: PartRowProps & { readonly id: string }) {
+  const title = usePartTitle(item.part)
   return (
     <GridListItem id={id} textValue={title}>
-      <PartRow place={place} number={number} isLast={isLast} />
+      <PartRow item={item} number={number} isLast={isLast} />
     </GridListItem>
   )
 }
 
-const spotOf = ({ key, dropPosition }: { key: unknown; dropPosition: string }): Spot => ({
+const toDropPosition = ({ key, dropPosition }: { key: unknown; dropPosition: string }): DropPosition => ({
   key: String(key),
   side: dropPosition === 'before' ? 'before' : 'after',
 })
 
-async function take(items: readonly DropItem[], spot?: Spot): Promise<void> {
+async function addDroppedParts(items: readonly DropItem[], position?: DropPosition): Promise<void> {
   for (const item of items) {
-    if (item.kind !== 'text' || !item.types.has(dragType)) continue
-    const { part, title } = JSON.parse(await item.getText(dragType)) as Carried
-    addPart(part, title, spot)
+    if (item.kind !== 'text' || !item.types.has(PART_DRAG_TYPE)) continue
+    const { part, title } = JSON.parse(await item.getText(PART_DRAG_TYPE)) as DraggedPart
+    addPart(part, title, position)
   }
 }

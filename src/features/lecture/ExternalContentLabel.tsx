@@ -1,0 +1,46 @@
+import { useEffect, useState } from 'react'
+import { useUi } from '../../ui/state/ui-store.ts'
+import { useWorkspace } from '../../ui/state/usePlayer.ts'
+import { refreshLectures, useLectureStore } from './lecture-store.ts'
+import { getLecturePosition, useLecturePosition } from '../../ui/state/lecture-position.ts'
+import { isExternalLecture } from './external-lecture.ts'
+import { useSaved } from '../saved-work/state.ts'
+import './from-link.css'
+import { strings } from '../share/strings.ts'
+
+type ExternalContent = 'run' | 'lecture'
+
+/** Labels content that came from a link. `only` limits the label to one kind, so that it is not shown twice. */
+export function ExternalContentLabel({ only }: { only?: ExternalContent }) {
+  const external = useExternalContent()
+  const { protocol } = useWorkspace()
+  const text = external === 'run' && protocol.source ? strings.programFromLink() : strings.fromLink()
+  return external !== undefined && external === (only ?? external) && <p className="from-link">{text}</p>
+}
+
+/** Returns the kind of content that came from a link and has not been saved in this browser. */
+function useExternalContent(): ExternalContent | undefined {
+  const workspace = useWorkspace()
+  const isNamed = useSaved(({ present: currentSave }) => currentSave !== null)
+  const current = useLecturePosition(({ lecture }) => lecture)
+  const saved = useSavedLectures()
+  const position = getLecturePosition(workspace)
+  const lecture = position?.lecture ?? current
+  const isLectureExternal = lecture !== null && saved !== undefined && isExternalLecture(lecture, saved)
+  // A part counts as the user's own if its lecture does.
+  const isOwn = position?.lecture ? !isLectureExternal : isNamed
+  // The exercise's text is not shown in projector mode.
+  const isPresenting = useUi(({ theme }) => theme === 'projector')
+  const hasGoal = !isPresenting && position?.lecture?.parts[position.part]?.goal !== undefined
+  const hasCustomText = workspace.hasCustomText === true || hasGoal
+  if (hasCustomText && !isOwn) return 'run'
+  return isLectureExternal ? 'lecture' : undefined
+}
+
+/** Returns the lectures saved in this browser, or `undefined` until they have loaded. */
+function useSavedLectures() {
+  const saved = useLectureStore((state) => state.lectures)
+  const [isLoaded, setLoaded] = useState(false)
+  useEffect(() => void refreshLectures().then(() => setLoaded(true)), [])
+  return isLoaded ? saved : undefined
+}

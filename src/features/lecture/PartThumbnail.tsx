@@ -1,0 +1,55 @@
+import { Suspense, use } from 'react'
+import { ScenarioError } from '../../core/engine/errors.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import type { LecturePart } from '../../runtime/lecture/lecture.ts'
+import { enqueueBackgroundJob, recordRun, createRun } from '../../ui/state/time-slicing.ts'
+import { ScenarioPicture, Small } from '../library/thumbnails/Picture.tsx'
+import type { Thumbnail } from '../library/thumbnails/thumbnail.ts'
+import { loadPartScenario, type PartInfo } from './part-info.ts'
+
+interface PartThumbnailProps {
+  readonly part: LecturePart
+  /** `null` if the part cannot be opened, `undefined` while it is loading. */
+  readonly info: PartInfo | null | undefined
+  readonly className?: string
+}
+
+/** Shows the library's thumbnail for a part, or generates one on first use for a custom run. */
+export function PartThumbnail({ part, info, className = '' }: PartThumbnailProps) {
+  if (info?.id !== undefined) return <ScenarioPicture id={info.id} className={`${className} [&_text]:hidden`} />
+  return (
+    <span
+      className={`block aspect-[20/11] overflow-hidden rounded-card border border-line ${className} [&_text]:hidden`}
+    >
+      {info && (
+        <Suspense>
+          <GeneratedThumbnail part={part} />
+        </Suspense>
+      )}
+    </span>
+  )
+}
+
+const GeneratedThumbnail = ({ part }: { part: LecturePart }) => <Small picture={use(getThumbnail(part))} />
+
+const thumbnailCache = new Map<string | undefined, Promise<Thumbnail | undefined>>()
+
+function getThumbnail(part: LecturePart): Promise<Thumbnail | undefined> {
+  const thumbnail = thumbnailCache.get(part.run) ?? enqueueBackgroundJob(() => renderPartThumbnail(part))
+  thumbnailCache.set(part.run, thumbnail)
+  return thumbnail
+}
+
+/** Renders a custom run's thumbnail. `undefined` if the run exceeds its limits, as one from an older version may. */
+async function renderPartThumbnail(part: LecturePart): Promise<Thumbnail | undefined> {
+  const { scenario } = await loadPartScenario(part)
+  try {
+    const run = createRun(scenario, await loadProtocolFor(scenario))
+    await recordRun(run)
+    const { thumbnailOf: renderThumbnail } = await import('../library/thumbnails/draw.ts')
+    return renderThumbnail(run)
+  } catch (error) {
+    if (error instanceof ScenarioError) return undefined
+    throw error
+  }
+}

@@ -1,0 +1,24 @@
+import { isAuthoredRun } from '../../core/engine/user-edits.ts'
+import { findAuthoredRunIndex } from '../../runtime/lecture/slides.ts'
+import type { Player } from '../../runtime/player/player.ts'
+import type { Run } from '../../runtime/run.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { toldRun } from '../lesson/counterfactual/story.ts'
+
+/** The run that each workspace was opened to present. Later user edits do not change it. */
+const authoredRuns = new WeakMap<Player, Run>()
+
+export const setAuthoredRun = ({ player }: Workspace, authored: Run): void => void authoredRuns.set(player, authored)
+
+/** Returns the run given to `setAuthoredRun`, or else the first run without user edits. */
+export function resolveAuthoredRun(workspace: Workspace): Run {
+  const { player } = workspace
+  const first = player.getState().runs[0]?.run ?? player.run()
+  const authored = authoredRuns.get(player) ?? (isAuthoredRun(first.plan) ? first : toldRun(first))
+  authoredRuns.set(player, authored)
+  return authored
+}
+
+/** Returns the authored run's index among the player's runs, or -1 if a user edit replaced it. */
+export const indexOfAuthoredRun = (workspace: Workspace): number =>
+  findAuthoredRunIndex(workspace.player.getState().runs, resolveAuthoredRun(workspace))

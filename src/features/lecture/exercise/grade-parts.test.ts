@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest'
+import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
+import { loadProtocol, loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { gradeLink, replaySolution } from '../../../runtime/exercise-grading/grade.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
+import { toAudienceLecture, decodeLecture, encodeLecture } from '../../../runtime/share-link/lecture-link.ts'
+import { createSubmissionLink } from '../../../runtime/share-link/run-link.ts'
+import { createShareLink } from '../../../runtime/share-link/share-run.ts'
+import { linkTo } from '../../share/linkTo.ts'
+import { standingOf, tryIt } from '../../lesson/attempt.ts'
+import { openLecturePart, openPartRun } from '../open-part.ts'
+
+const origin = await loadScenario('E3')
+const protocol = await loadProtocol(origin.protocol)
+const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
+const shared = { protocolVersion: protocol.version, checksum: 'AAAA' }
+const createLink = (changes: object, isPreset = true) =>
+  createShareLink({ origin, isPreset, scenario: { ...origin, ...changes }, ...shared }, protocol)
+const goal = { say: 'Lose nothing.', reached: { expect: [{ measure: 'ackedLost', max: 0 }], faultsMax: 1 } }
+
+test.each<[string, LecturePart]>([
+  ['a built-in scenario', { scenario: 'E3' }],
+  ['a variant', { scenario: 'E3', variant: 'fixed' }],
+  ['a scenario with an edited question', { run: createLink({ stops: [{ when: 3000, say: 'Look.', ask: 'Why?' }] }) }],
+  [
+    'a run with another seed and an extra fault',
+    { run: createLink({ seed: 9, script: [...origin.script, { atMs: 9000, do: 'pause', node: 'n1' }] }) },
+  ],
+  ['a custom scenario', { run: createLink({ title: 'Mine' }, false) }],
+])('grades an attempt at %s as the student saw it', async (_, source) => {
+  const lecture = { lecture: 1, title: '', parts: [{ ...source, goal }] } as const
+  const [part = {}] = decodeLecture(encodeLecture(toAudienceLecture(lecture))).parts
+  const workspace = await openLecturePart(part)
+  tryIt(workspace)
+  expect(standingOf(workspace)).toMatchObject({ kind: 'attempt', isUntouched: true })
+  workspace.player.intervene({ do: 'crash', node: 'n3' })
+  expect(standingOf(workspace)).toMatchObject({ kind: 'attempt', effort: { faults: 1, settings: 0 } })
+  workspace.player.seekToEnd()
+  const status = standingOf(workspace)
+  const link = createSubmissionLink(await linkTo(workspace), { name: 'Ana', why: 'So.' })
+
+  const authored = (await openPartRun({ ...source })).player.run().plan.scenario
+  const exercise = { goal: goal.reached, authored }
+  const grade = await gradeLink(link, exercise, registry, async (...run) => replaySolution(...run, protocol))
+  expect(grade).toMatchObject({ kind: 'judged', name: 'Ana', changeCount: { faults: 1 }, hasChecksumMismatch: false })
+  expect(grade).toMatchObject({ state: status.kind === 'attempt' ? status.state : 'none' })
+})

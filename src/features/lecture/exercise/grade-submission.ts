@@ -1,0 +1,53 @@
+import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { gradeLink, type ExerciseSpec, type SubmissionGrade } from '../../../runtime/exercise-grading/grade.ts'
+import { createBatchWorker } from '../../batch/worker-pool.ts'
+import { strings } from './strings.ts'
+import { formatList } from '../../../view-model/scene/display-names.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { whyNot } from '../../lesson/attempt.ts'
+
+const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
+
+/** The time limit per submission. Longer than any run that the app can open. */
+const GRADING_TIMEOUT_MS = 30_000
+
+let worker: ReturnType<typeof createBatchWorker> | undefined
+
+/** Grades a submitted link, running its simulation in a Web Worker. */
+export async function gradeSubmission(link: string, exercise: ExerciseSpec): Promise<SubmissionGrade> {
+  worker ??= createBatchWorker()
+  const { api, guard, terminate } = worker
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const timeout = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(new Error('too long')), GRADING_TIMEOUT_MS)
+  })
+  try {
+    const grading = gradeLink(link, exercise, registry, (...run) => guard(api.replay(...run)))
+    return await Promise.race([grading, timeout])
+  } catch {
+    terminate()
+    worker = undefined
+    return { kind: 'broken', problem: strings.gradingFailed() }
+  } finally {
+    clearTimeout(timer)
+  }
+}
+
+export const isPassingGrade = (grade: SubmissionGrade | undefined): boolean =>
+  grade?.kind === 'judged' && grade.state === 'reached'
+
+export function describeGrade(grade: SubmissionGrade): string {
+  switch (grade.kind) {
+    case 'broken':
+      return translate(grade.problem)
+    case 'elsewhere':
+      return strings.otherScenario({ title: translate(grade.title) })
+    case 'strange':
+      return strings.otherSetup({ what: formatList(grade.changedFields.map((field) => strings[field]())) })
+    case 'untouched':
+      return strings.untouched()
+    case 'judged':
+      return grade.state === 'reached' ? strings.reached() : strings.missed({ why: whyNot(grade) })
+  }
+}

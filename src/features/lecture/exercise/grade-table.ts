@@ -1,0 +1,99 @@
+import { type Plan, createPlan } from '../../../core/engine/plan.ts'
+import type { SubmissionDuplicates, SubmissionRow } from '../../../runtime/exercise-grading/submissions.ts'
+import { compareNatural } from '../../../ui/browser/natural-sort.ts'
+import { addressOf } from '../../share/site.ts'
+import type { Table } from '../../../ui/browser/table-export.ts'
+import { strings } from './strings.ts'
+import { isPassingGrade, describeGrade } from './grade-submission.ts'
+import { diffRunSetups } from '../../../view-model/narration/compare/setup-differences.ts'
+import { strings as compareStrings } from '../../../view-model/narration/compare/strings.ts'
+import type { ExerciseSolution } from '../../../runtime/exercise-grading/grade.ts'
+
+export interface GradeEntry {
+  readonly row: SubmissionRow
+  /** The 1-based position in order of submission. */
+  readonly number: number
+  readonly duplicates: SubmissionDuplicates
+}
+
+export function sortByStudentName(entries: readonly GradeEntry[]): readonly GradeEntry[] {
+  const named = entries.map((entry) => ({ entry, name: getStudentName(entry.row) }))
+  return named
+    .toSorted((a, b) => Number(a.name === '') - Number(b.name === '') || compareNatural(a.name, b.name))
+    .map(({ entry }) => entry)
+}
+
+/** Returns a header row and one row per submission, including unreadable ones. */
+export function buildGradeTable(entries: readonly GradeEntry[], basePlan: Plan): Table {
+  const columns = [
+    strings.number(),
+    strings.nameColumn(),
+    strings.reachedColumn(),
+    strings.resultColumn(),
+    strings.changesColumn(),
+    strings.whyColumn(),
+    strings.remarksColumn(),
+    strings.linkColumn(),
+  ]
+  const cells = ({ row, number, duplicates }: GradeEntry) => {
+    const { name, result, changes, why, remarks } = summarizeSubmission(row, duplicates, basePlan)
+    const resultCell = row.grade ? result : ''
+    return [String(number), name, formatPassed(row), resultCell, changes, why, remarks.join(' '), addressOf(row.link)]
+  }
+  return [columns, ...entries.map(cells)]
+}
+
+function formatPassed({ grade }: SubmissionRow): string {
+  if (!grade) return strings.pending()
+  if (grade.kind === 'broken') return strings.notGradable()
+  return isPassingGrade(grade) ? strings.yes() : strings.no()
+}
+
+interface SubmissionSummary {
+  /** Empty if the name is missing or unreadable. */
+  readonly name: string
+  readonly isPassed: boolean
+  readonly result: string
+  /** The interventions and settings that the student changed. */
+  readonly changes: string
+  readonly why: string
+  readonly remarks: readonly string[]
+}
+
+/** Returns the name in the link, falling back to the text pasted next to the link. */
+const getStudentName = ({ grade, labels }: Pick<SubmissionRow, 'grade' | 'labels'>): string =>
+  grade?.name ?? labels.join(', ')
+
+/** Formats a submission for the grade table. `basePlan` is the plan that the exercise starts from. */
+export function summarizeSubmission(
+  { grade, count, labels }: SubmissionRow,
+  duplicates: SubmissionDuplicates,
+  basePlan: Plan,
+): SubmissionSummary {
+  const { sameSolution, sameName } = duplicates
+  // Flag labels that differ from the name in the link: the link may be copied from another student.
+  const otherLabels = labels.filter((text) => grade?.name && !text.includes(grade.name))
+  const remarks = [
+    grade?.kind === 'judged' && grade.hasChecksumMismatch && strings.checksumMismatch(),
+    count > 1 && strings.repeatedLink({ times: count }),
+    otherLabels.length > 0 && strings.otherLabel({ text: otherLabels.join('”, “') }),
+    sameName !== undefined && strings.sameName({ number: sameName }),
+    sameSolution !== undefined && strings.sameSolution({ number: sameSolution }),
+  ]
+  return {
+    name: getStudentName({ grade, labels }),
+    isPassed: isPassingGrade(grade),
+    result: grade ? describeGrade(grade) : strings.playing(),
+    changes: grade?.kind === 'judged' ? describeSolution(grade.solution, basePlan) : '',
+    why: grade?.why ?? '',
+    remarks: remarks.filter((remark) => remark !== false),
+  }
+}
+
+export function describeSolution(solution: Partial<ExerciseSolution>, basePlan: Plan): string {
+  const plan = createPlan({ ...basePlan.scenario, ...solution }, basePlan.protocol)
+  const differences = diffRunSetups(basePlan, plan).map(({ label, a, b }) =>
+    b === compareStrings.absent() ? strings.removed({ what: label, act: a }) : strings.changed({ what: label, act: b }),
+  )
+  return differences.join('; ')
+}

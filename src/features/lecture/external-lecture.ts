@@ -1,0 +1,19 @@
+import { isSameLecture, type Lecture } from '../../runtime/lecture/lecture.ts'
+import { toAudienceLecture } from '../../runtime/share-link/lecture-link.ts'
+import { stepsOf, readyLectures } from '../library/course-plans.ts'
+import { courses } from '../library/syllabus.ts'
+
+const getBuiltInLectures = (): readonly Lecture[] => [
+  ...readyLectures(),
+  ...courses.flatMap((course) => Object.values(stepsOf(course)).flat()),
+]
+
+/** Returns true if a non-empty lecture is neither built in nor saved in this browser. */
+export const isExternalLecture = (lecture: Lecture, saved: readonly { readonly lecture: Lecture }[]): boolean =>
+  lecture.parts.length > 0 &&
+  ![...saved.map((record) => record.lecture), ...getBuiltInLectures()].some(
+    (known) =>
+      known.title === lecture.title &&
+      // Also match the audience version, which omits the lecturer's notes.
+      [known, toAudienceLecture(known)].some((version) => isSameLecture(version, lecture)),
+  )

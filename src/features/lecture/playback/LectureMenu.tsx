@@ -1,0 +1,119 @@
+import { Button as MenuButton, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
+import type { Lecture, LecturePart } from '../../../runtime/lecture/lecture.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { useUi } from '../../../ui/state/ui-store.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { useStageMenu } from '../../../ui/hooks/useStageMenu.ts'
+import { useOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { ExternalContentLabel } from '../ExternalContentLabel.tsx'
+import { getPartMinutes, usePartTitle } from '../part-info.ts'
+import { isLecturePart, leaveLecture, useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { returnToLecture, goToLecturePart, createWorkspaceSwitcher, type ShowWorkspace } from './navigate.ts'
+import { strings } from './strings.ts'
+import '../../../ui/components/stage-menu.css'
+
+interface LectureMenuProps {
+  readonly workspace: Workspace
+  readonly showWorkspace: ShowWorkspace
+  /** Whether to show each part's planned duration, which is meant only for the lecturer. */
+  readonly showsMinutes?: boolean
+}
+
+/** The lecture menu for the main window, as opposed to the speaker window. */
+export const MainLectureMenu = ({ className = '' }: { className?: string }) => (
+  <div className={`flex min-w-0 items-center gap-2 ${className}`}>
+    <LectureMenu workspace={useWorkspace()} showWorkspace={createWorkspaceSwitcher(useWorkspace(), useOpener())} />
+    <span className="lecture-title max-laptop:hidden">
+      <ExternalContentLabel only="lecture" />
+    </span>
+  </div>
+)
+
+/** Shows the current position in a lecture, with a menu for jumping to any part. */
+export function LectureMenu({ workspace, showWorkspace, showsMinutes = false }: LectureMenuProps) {
+  const { lecture, part: partIndex } = useLecturePosition()
+  const isPresenting = useUi(({ theme }) => theme === 'projector')
+  const { isOpen, setOpen, wrapperRef, choose } = useStageMenu()
+  if (!lecture) return null
+  const { parts, title } = lecture
+  const exercise = parts.findIndex(({ goal }) => goal) + 1
+  const values = { number: partIndex + 1, count: parts.length }
+  const isAside = !isLecturePart(workspace)
+  const label =
+    exercise > 0 && parts.length > 1 && !isPresenting
+      ? strings.positionAndExercise({ ...values, exercise })
+      : strings.position(values)
+  return (
+    <div ref={wrapperRef} className="flex min-w-0 items-center gap-2">
+      {isAside && (
+        <Button variant="outline" className="shrink-0 text-14" onClick={() => void returnToLecture(showWorkspace)}>
+          {strings.back()}
+        </Button>
+      )}
+      <MenuTrigger isOpen={isOpen} onOpenChange={setOpen}>
+        <MenuButton
+          className={`flex min-h-11 max-w-full items-center gap-2 rounded-card px-2 text-14 text-muted hover:text-ink ${isAside ? 'max-laptop:hidden' : ''}`}
+        >
+          <span className="lecture-title truncate max-laptop:hidden">{title}</span>
+          <span className="tabular-nums laptop:shrink-0 max-laptop:truncate">{label}</span>
+        </MenuButton>
+        <Popover placement="bottom" className="hall-list">
+          <Menu aria-label={strings.parts({ lecture: title })} className="outline-none">
+            {parts.map((part, index) => (
+              <PartMenuItem
+                // oxlint-disable-next-line react/no-array-index-key -- a lecture may have the same part twice
+                key={index}
+                part={part}
+                isCurrent={index === partIndex}
+                showsMinutes={showsMinutes}
+                onAction={choose(() => void goToLecturePart(lecture, index, showWorkspace))}
+              />
+            ))}
+            <Separator className="my-1 border-t border-line" />
+            {/* Hidden in projector mode, where it would expose notes, and in the speaker window, which has no editor. */}
+            {!isPresenting && !showsMinutes && (
+              <MenuItem className="hall-item" onAction={choose(() => void importIntoEditor(lecture))}>
+                {strings.change()}
+              </MenuItem>
+            )}
+            <MenuItem className="hall-item" onAction={choose(() => leaveLecture(workspace))}>
+              {strings.leave()}
+            </MenuItem>
+          </Menu>
+        </Popover>
+      </MenuTrigger>
+    </div>
+  )
+}
+
+async function importIntoEditor(lecture: Lecture): Promise<void> {
+  const { importLecture } = await import('../editor/editor-store.ts')
+  await importLecture(lecture)
+}
+
+interface PartMenuItemProps {
+  readonly part: LecturePart
+  readonly isCurrent: boolean
+  readonly showsMinutes: boolean
+  readonly onAction: () => void
+}
+
+function PartMenuItem({ part, isCurrent, showsMinutes, onAction }: PartMenuItemProps) {
+  const title = usePartTitle(part)
+  return (
+    <MenuItem textValue={title} onAction={onAction} className={`hall-item ${isCurrent ? 'font-bold' : ''}`}>
+      <span>
+        {title}
+        {part.goal && (
+          <span className="block max-w-96 text-14 text-muted">
+            {strings.exercise({ goal: translate(part.goal.say) })}
+          </span>
+        )}
+      </span>
+      {showsMinutes && (
+        <span className="ms-auto text-muted tabular-nums">{strings.minutes({ count: getPartMinutes(part) })}</span>
+      )}
+    </MenuItem>
+  )
+}

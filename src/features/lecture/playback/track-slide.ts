@@ -1,0 +1,80 @@
+import { getSlidePosition, getSlides, getSlideProgress, type Slide } from '../../../runtime/lecture/slides.ts'
+import { getLocatedStops } from '../../../runtime/player/stops.ts'
+import { useUi } from '../../../ui/state/ui-store.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
+import { getPartSlides } from '../open-part.ts'
+import {
+  enterLecturePosition,
+  isLecturePart,
+  leaveLecture,
+  useLecturePosition,
+} from '../../../ui/state/lecture-position.ts'
+import { indexOfAuthoredRun } from '../authored-run.ts'
+
+/** Keeps the lecture position in sync with the workspace's player. Returns a function that stops tracking. */
+export function trackSlide(workspace: Workspace): () => void {
+  enterLecturePosition(workspace)
+  const update = () => updateCurrentSlide(workspace)
+  update()
+  const unsubscribers = [
+    workspace.player.subscribe(update),
+    useUi.subscribe(({ theme }, before) => {
+      if (theme === before.theme) return
+      // Without a lecture, slides are tracked only while projector mode is on.
+      if (before.theme === 'projector' && !useLecturePosition.getState().lecture) leaveLecture(workspace)
+      else update()
+    }),
+  ]
+  return () => unsubscribers.forEach((unsubscribe) => unsubscribe())
+}
+
+/** Updates the lecture position from the player. Ignores runs that are not part of the lecture. */
+export function updateCurrentSlide(workspace: Workspace): void {
+  const { lecture, slide: storedSlide, answers } = useLecturePosition.getState()
+  const isPresenting = lecture
+    ? isLecturePart(workspace)
+    : storedSlide !== null || useUi.getState().theme === 'projector'
+  if (!isPresenting) return
+  const position = getShownSlidePosition(workspace)
+  const slide = position === undefined ? null : getSlideProgress(getCurrentSlides(workspace), storedSlide, position)
+  if (slide === null) return
+  const newAnswers = [...workspace.player.session().answers]
+  if (slide === storedSlide && JSON.stringify(newAnswers) === JSON.stringify(answers)) return
+  useLecturePosition.setState({ slide, answers: newAnswers })
+}
+
+/** Returns the part's slides. Without a lecture, uses only the stops reached so far, to avoid a full simulation. */
+function getCurrentSlides(workspace: Workspace): readonly Slide[] {
+  const { lecture, part } = useLecturePosition.getState()
+  return lecture
+    ? getPartSlides(workspace, lecture.parts[part] ?? {})
+    : getSlides(getLocatedStops(workspace.player.run().timeline), undefined, {})
+}
+
+/** Returns the displayed position in the slides. `undefined` for an unrelated run, or a fix shown too early. */
+export function getShownSlidePosition(workspace: Workspace): number | undefined {
+  const { at, moment, stop, status, shown, beside } = workspace.player.getState()
+  const authoredIndex = indexOfAuthoredRun(workspace)
+  if (!(beside ? isComparingWithFix(workspace, authoredIndex) : shown === authoredIndex)) return undefined
+  const slides = getCurrentSlides(workspace)
+  const current = slides[useLecturePosition.getState().slide ?? -1]
+  if (beside && current?.kind !== 'end' && !current?.isFixed) return undefined
+  const located = getLocatedStops(workspace.player.run().timeline)
+  const stopIndex = located.findIndex(({ index }) => index === stop?.index)
+  return getSlidePosition(slides, located, {
+    moment,
+    ...(stop?.at === at && stopIndex >= 0 && { stopIndex }),
+    isAnswered: stop?.answer !== undefined,
+    isAtEnd: status === 'ended',
+    isFixed: beside !== undefined,
+    isPlaying: status === 'playing',
+  })
+}
+
+function isComparingWithFix(workspace: Workspace, authoredIndex: number): boolean {
+  const { runs, shown, beside } = workspace.player.getState()
+  const otherIndex = shown === authoredIndex ? beside?.index : beside?.index === authoredIndex ? shown : undefined
+  const [authored, fixed] = [runs[authoredIndex]?.run, runs[otherIndex ?? -1]?.run]
+  return authored !== undefined && fixed !== undefined && isFixedVersion(authored, fixed, workspace)
+}
