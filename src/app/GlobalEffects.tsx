@@ -5,12 +5,12 @@ import { listenToKeys } from '../features/shortcuts/keys.ts'
 import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ToastBar } from '../ui/notifications/ToastBar.tsx'
-import { keepNarration } from '../features/lesson/store.ts'
+import { syncNarration } from '../features/lesson/store.ts'
 import { askedInAddress } from '../features/validation/address.ts'
 import { LiveRegion } from '../ui/live-region/LiveRegion.tsx'
 import { TargetMenu } from '../ui/stage/menu/TargetMenu.tsx'
 import { keepForOffline, tellReplaced } from '../features/saved-work/offline/offline.ts'
-import { keepProgress, listenToOtherTabs } from '../features/lesson/progress/store.ts'
+import { trackProgress, syncProgressAcrossTabs } from '../features/lesson/progress/store.ts'
 import { persistLecturePosition } from '../features/lecture/playback/sync.ts'
 import { trackSlide } from '../features/lecture/playback/track-slide.ts'
 import { createWorkspaceSwitcher, stepLecture } from '../features/lecture/playback/navigate.ts'
@@ -38,11 +38,11 @@ export function GlobalEffects() {
   }, [])
   useEffect(keepForOffline, [])
   useEffect(tellReplaced, [])
-  useEffect(listenToOtherTabs, [])
+  useEffect(syncProgressAcrossTabs, [])
   useEffect(() => trackSlide(work), [work])
   useEffect(() => persistLecturePosition(work), [work])
-  useEffect(() => keepProgress(work), [work])
-  useEffect(() => keepNarration(work), [work])
+  useEffect(() => trackProgress(work), [work])
+  useEffect(() => syncNarration(work), [work])
   useEffect(
     () => listenToKeys(work.player, (by) => void stepLecture(work, createWorkspaceSwitcher(work, opener), by)),
     [work, opener],

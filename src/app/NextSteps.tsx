@@ -8,11 +8,11 @@ import { usePartTitle } from '../features/lecture/part-info.ts'
 import { goToLecturePart, createWorkspaceSwitcher } from '../features/lecture/playback/navigate.ts'
 import { isLecturePart, useLecturePosition } from '../ui/state/lecture-position.ts'
 import { anomalies, showAnomalies } from '../features/library/anomalies/grid.ts'
-import { tryIt } from '../features/lesson/attempt.ts'
-import { nextAfter } from '../features/lesson/curriculum.ts'
-import { useFix } from '../features/lesson/fix.tsx'
-import { Sources } from '../features/lesson/Sources.tsx'
-import { taskOf } from '../features/lesson/task.ts'
+import { startAttempt } from '../features/lesson/goal-attempt.ts'
+import { getNextScenario } from '../features/lesson/curriculum.ts'
+import { useScenarioFix } from '../features/lesson/compare-fix.tsx'
+import { ScenarioSources } from '../features/lesson/ScenarioSources.tsx'
+import { getGoalTask } from '../features/lesson/goal-task.ts'
 import { strings } from '../features/lesson/strings.ts'
 import '../features/lesson/lesson.css'
 import { useWholePage } from '../features/share/useLink.ts'
@@ -26,25 +26,25 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
   const { player, origin } = work
   // Within another page no other scenario opens, and there is no place for a goal.
   const opener = use(OpenerContext)
-  const fix = useFix()
+  const fix = useScenarioFix()
   const { lecture, part: place } = useLecturePosition()
   const isInLecture = lecture !== null && isLecturePart(work)
   const nextPart = isInLecture && lecture.parts[place + 1]
-  const next = opener && !isInLecture ? nextAfter(origin.id) : undefined
-  const goal = taskOf(work)?.say
+  const next = opener && !isInLecture ? getNextScenario(origin.id) : undefined
+  const goal = getGoalTask(work)?.say
   const [hasSources, setSources] = useState(false)
   const id = useId()
   return (
     <section aria-label={strings.whatNext()} className="page-timeline ways">
       {hasSources ? (
         <div id={id} className="ways-sources">
-          <Sources scenario={origin} />
+          <ScenarioSources scenario={origin} />
         </div>
       ) : (
         <div className="ways-list">
-          {fix?.see && <Way name={strings.seeTheFix()} what={fix.title} isFix onClick={fix.see} />}
+          {fix?.show && <Way name={strings.seeTheFix()} what={fix.title} isFix onClick={fix.show} />}
           {goal !== undefined && opener && (
-            <Way name={strings.yourTurn()} what={translate(goal)} onClick={() => tryIt(work)} />
+            <Way name={strings.yourTurn()} what={translate(goal)} onClick={() => startAttempt(work)} />
           )}
           {next && (
             <Way name={strings.next()} what={translate(next.title)} onClick={() => void opener?.preset(next.id)} />
@@ -78,7 +78,7 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
           onClick={() => setSources(!hasSources)}
         >
           {hasSources && <Icon name="close" size={16} />}
-          {strings.forReal()}
+          {strings.realIncidents()}
         </Button>
         {opener && origin.id === anomalies.at(-1)?.id && (
           <Button variant="link" onClick={showAnomalies}>
@@ -115,7 +115,7 @@ function NextPart({ part, onClick }: { part: LecturePart; onClick: () => void })
 function GoOnInFull({ fix }: { fix: string | undefined }) {
   return (
     <a className="way way-fix" {...useWholePage()}>
-      <span className="way-name">{strings.goOnInFaultline()}</span>
+      <span className="way-name">{strings.openInFaultline()}</span>
       {fix !== undefined && <span className="way-what">{strings.fixIs({ fix })}</span>}
     </a>
   )

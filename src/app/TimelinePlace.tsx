@@ -4,10 +4,10 @@ import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { useUi } from '../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../ui/state/usePlayer.ts'
 import { translate } from '../lib/i18n.ts'
-import { useAside } from '../features/lesson/aside.ts'
-import { offersNext } from '../features/lesson/offers-next.ts'
+import { useSideQuestion } from '../features/lesson/side-question.ts'
+import { isAtLessonEnd } from '../features/lesson/lesson-end.ts'
 
-const Answers = lazyComponent(() => import('../features/lesson/Answers.tsx'), 'Answers')
+const Answers = lazyComponent(() => import('../features/lesson/AnswerOptions.tsx'), 'AnswerOptions')
 const Ways = lazyComponent(() => import('./NextSteps.tsx'), 'NextSteps')
 
 /** The place of the timeline, which is `children`. A question has its answers there, and a story at its end what comes next. */
@@ -15,8 +15,8 @@ export function TimelinePlace({ children }: { children: ReactNode }) {
   const state = usePlayerState()
   const { status, stop } = state
   const player = usePlayer()
-  const aside = useAside()
-  const isOver = offersNext(state)
+  const aside = useSideQuestion()
+  const isOver = isAtLessonEnd(state)
   const [isBack, setBack] = useState(false)
   // Whoever asks for the calls, messages or charts wants the timeline.
   const isView = useUi(({ timeView }) => timeView !== 'lanes')

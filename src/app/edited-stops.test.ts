@@ -11,7 +11,7 @@ import { packWork } from '../features/saved-work/pack.ts'
 import { openText, openWork } from '../features/saved-work/unpack.ts'
 import { linkTo } from '../features/share/linkTo.ts'
 import { openPreset, openSharedLink, type Workspace } from '../ui/state/workspace.ts'
-import { addFix } from '../features/lesson/fix.tsx'
+import { addFixRun } from '../features/lesson/compare-fix.tsx'
 import { listStops } from '../features/stop-editor/stops.ts'
 import { createRewoundWorkspace, getWorkspaceTitle } from '../ui/state/workspace-helpers.ts'
 
@@ -98,7 +98,7 @@ const doings: Readonly<Record<string, (work: Workspace, ms: number) => void>> = 
   'the fix is looked at': (work) => {
     const { player } = work
     const { shown } = player.getState()
-    addFix(work)
+    addFixRun(work)
     player.compare(null)
     player.show(shown)
   },

@@ -14,10 +14,7 @@ const ahead = {
   share: () => import('../../features/share/Share.tsx'),
 }
 const PlaceHere = lazyComponent(() => import('../../features/lecture/playback/LectureMenu.tsx'), 'MainLectureMenu')
-const StoryOrYours = lazyComponent(
-  () => import('../../features/lesson/counterfactual/StoryOrYours.tsx'),
-  'StoryOrYours',
-)
+const StoryOrYours = lazyComponent(() => import('../../features/lesson/counterfactual/RunSwitcher.tsx'), 'RunSwitcher')
 
 export function Header({ title, chapter }: { title: string; chapter: string }) {
   const isInLecture = useLecturePosition(({ lecture }) => lecture !== null)

@@ -11,7 +11,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { createCustomWorkspace } from '../../ui/state/custom-workspace.ts'
-import { addFix } from '../lesson/fix.tsx'
+import { addFixRun } from '../lesson/compare-fix.tsx'
 import { SearchButton } from './SearchButton.tsx'
 import { useFaultSearch } from './useFaultSearch.ts'
 import { strings } from './strings.ts'
@@ -75,7 +75,7 @@ function CounterexampleCard({ found, request }: { found: Counterexample; request
   const open = (failing: Scenario, withFix: boolean) =>
     void opener.workspace(async () => {
       const workspace = await createCustomWorkspace(failing, protocol)
-      if (withFix) addFix(workspace)
+      if (withFix) addFixRun(workspace)
       workspace.player.play()
       useUi.setState({ tab: 'evidence', isInspectorOpen: false })
       return workspace

@@ -14,7 +14,7 @@ import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener } from '../../ui/state/usePlayer.ts'
 import { plans, stepsOf, readyLectures } from '../library/course-plans.ts'
 import type { Course } from '../library/syllabus.ts'
-import { SourceLink } from '../lesson/Sources.tsx'
+import { SourceLink } from '../lesson/ScenarioSources.tsx'
 
 export function LectureList() {
   const saved = useLectureStore((state) => state.lectures)

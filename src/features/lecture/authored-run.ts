@@ -3,7 +3,7 @@ import { findAuthoredRunIndex } from '../../runtime/lecture/slides.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { toldRun } from '../lesson/counterfactual/story.ts'
+import { deriveAuthoredRun } from '../lesson/counterfactual/authored-run.ts'
 
 /** The run that each workspace was opened to present. Later user edits do not change it. */
 const authoredRuns = new WeakMap<Player, Run>()
@@ -14,7 +14,7 @@ export const setAuthoredRun = ({ player }: Workspace, authored: Run): void => vo
 export function resolveAuthoredRun(workspace: Workspace): Run {
   const { player } = workspace
   const first = player.getState().runs[0]?.run ?? player.run()
-  const authored = authoredRuns.get(player) ?? (isAuthoredRun(first.plan) ? first : toldRun(first))
+  const authored = authoredRuns.get(player) ?? (isAuthoredRun(first.plan) ? first : deriveAuthoredRun(first))
   authoredRuns.set(player, authored)
   return authored
 }

@@ -2,12 +2,12 @@ import { afterEach, describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { RunEntry } from '../../runtime/player/run-list.ts'
 import { openPreset, type Workspace } from '../../ui/state/workspace.ts'
-import { tell } from '../lesson/progress/store.ts'
+import { setNarrationPreference } from '../lesson/progress/store.ts'
 import { openLecturePart } from './open-part.ts'
-import { keepNarration } from '../lesson/store.ts'
-import { isRetold } from '../lesson/retold.ts'
+import { syncNarration } from '../lesson/store.ts'
+import { hasEditedStops } from '../lesson/edited-stops.ts'
 
-afterEach(() => tell('fading'))
+afterEach(() => setNarrationPreference('fading'))
 
 const getShownEntry = ({ player }: Workspace): RunEntry => {
   const { runs, shown } = player.getState()
@@ -19,7 +19,7 @@ describe('unedited scenarios and variants have no custom annotations', () => {
     const { variants = [] } = await loadScenario(id)
     for (const variant of [undefined, ...variants.map((item) => item.id)]) {
       const workspace = await openPreset(id, variant)
-      expect(isRetold(getShownEntry(workspace), workspace.origin)).toBe(false)
+      expect(hasEditedStops(getShownEntry(workspace), workspace.origin)).toBe(false)
     }
   })
 })
@@ -30,7 +30,7 @@ test.each([
 ])('%s counts as a custom annotation', async (_, stops) => {
   const workspace = await openPreset('E1')
   workspace.player.annotate({ stops })
-  expect(isRetold(getShownEntry(workspace), workspace.origin)).toBe(true)
+  expect(hasEditedStops(getShownEntry(workspace), workspace.origin)).toBe(true)
 })
 
 test('a moved stop counts as a custom annotation, but a speaker note does not', async () => {
@@ -38,15 +38,15 @@ test('a moved stop counts as a custom annotation, but a speaker note does not', 
   const [first, second] = workspace.origin.stops ?? []
   if (!first || !second) throw new Error('E1 has two stops')
   workspace.player.annotate({ stops: [first, { ...second, note: 'Wait for it.' }] })
-  expect(isRetold(getShownEntry(workspace), workspace.origin)).toBe(false)
+  expect(hasEditedStops(getShownEntry(workspace), workspace.origin)).toBe(false)
   workspace.player.annotate({ stops: [{ ...first, when: 2000 }, second] })
-  expect(isRetold(getShownEntry(workspace), workspace.origin)).toBe(true)
+  expect(hasEditedStops(getShownEntry(workspace), workspace.origin)).toBe(true)
 })
 
 test('pauses at every stop of an annotated run, whatever the narration setting', async () => {
-  tell('none')
+  setNarrationPreference('none')
   const workspace = await openPreset('E1')
-  const unsubscribe = keepNarration(workspace)
+  const unsubscribe = syncNarration(workspace)
   expect(workspace.player.getState().narration).toBe('none')
   workspace.player.annotate({ stops: [{ when: 1000, say: 'Look.' }] })
   expect(workspace.player.getState().narration).toBe('each')
@@ -56,8 +56,8 @@ test('pauses at every stop of an annotated run, whatever the narration setting',
 })
 
 test('pauses at every stop of a lecture part, whatever the narration setting', async () => {
-  tell('none')
+  setNarrationPreference('none')
   const workspace = await openLecturePart({ scenario: 'E1' })
-  keepNarration(workspace)()
+  syncNarration(workspace)()
   expect(workspace.player.getState().narration).toBe('each')
 })

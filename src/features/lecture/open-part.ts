@@ -4,9 +4,9 @@ import { locateAllStops } from '../../runtime/player/sync.ts'
 import { getActiveStops } from '../../runtime/player/stops.ts'
 import { openPreset, openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
 import { getFixedRun } from '../../ui/state/variant-runs.ts'
-import { addStory } from '../lesson/counterfactual/story.ts'
-import { addFix, fixBeside } from '../lesson/fix.tsx'
-import { setExercise } from '../lesson/task.ts'
+import { addAuthoredRun } from '../lesson/counterfactual/authored-run.ts'
+import { addFixRun, findFixRunIndex } from '../lesson/compare-fix.tsx'
+import { setExercise } from '../lesson/goal-task.ts'
 import { holdAtStops, setLecturePosition, type LecturePosition } from '../../ui/state/lecture-position.ts'
 import { resolveAuthoredRun, indexOfAuthoredRun, setAuthoredRun } from './authored-run.ts'
 import { recordRunWithProgress } from '../../ui/state/time-slicing.ts'
@@ -74,11 +74,11 @@ export function showSlide(workspace: Workspace, slide: Slide | undefined, answer
   if (!slide) return
   const { player } = workspace
   const authoredIndex = () => indexOfAuthoredRun(workspace)
-  if (authoredIndex() < 0) addStory(player, resolveAuthoredRun(workspace))
+  if (authoredIndex() < 0) addAuthoredRun(player, resolveAuthoredRun(workspace))
   const session = () => ({ ...player.session(), ...(answers && { answers: new Map(answers) }) })
   if (!slide.isFixed) return player.setSession(goToSlide(session(), slide, authoredIndex()), false)
   player.show(authoredIndex())
-  if (fixBeside(workspace) < 0) addFix(workspace)
+  if (findFixRunIndex(workspace) < 0) addFixRun(workspace)
   player.show(authoredIndex())
-  player.setSession(goToSlide(session(), slide, authoredIndex(), fixBeside(workspace)), false)
+  player.setSession(goToSlide(session(), slide, authoredIndex(), findFixRunIndex(workspace)), false)
 }

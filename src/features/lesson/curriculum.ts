@@ -1,34 +1,33 @@
 import type { NarrationMode } from '../../runtime/player/stops.ts'
 import { scenarioCards, type ScenarioCard } from '../../content/scenario-cards.ts'
-import type { Done } from './progress/store.ts'
-
-/** The scenarios in the order in which they are learnt. */
+import type { ScenarioProgress } from './progress/store.ts'
 
 export interface Chapter {
   readonly title: string
   readonly cards: readonly ScenarioCard[]
 }
 
-const all = [...scenarioCards.values()]
+const allCards = [...scenarioCards.values()]
 
-/** `5 · Leaders and replicas` comes before `6 · Consensus`. */
-export const chapters: readonly Chapter[] = [...new Set(all.map(({ chapter }) => chapter))]
-  .map((title) => ({ title, cards: all.filter(({ chapter }) => chapter === title) }))
+/** The chapters in teaching order, sorted by the number that starts each title. */
+export const curriculumChapters: readonly Chapter[] = [...new Set(allCards.map(({ chapter }) => chapter))]
+  .map((title) => ({ title, cards: allCards.filter(({ chapter }) => chapter === title) }))
   .toSorted((a, b) => parseInt(a.title, 10) - parseInt(b.title, 10))
 
-const inOrder = chapters.flatMap(({ cards }) => cards)
+const orderedCards = curriculumChapters.flatMap(({ cards }) => cards)
 
-/** Undefined after the last, and after what is not in the catalogue. */
-export function nextAfter(id: string): ScenarioCard | undefined {
-  const place = inOrder.findIndex((card) => card.id === id)
-  return place < 0 ? undefined : inOrder[place + 1]
+/** Returns the next scenario in teaching order, or `undefined` if `id` is the last one or is not built in. */
+export function getNextScenario(id: string): ScenarioCard | undefined {
+  const index = orderedCards.findIndex((card) => card.id === id)
+  return index < 0 ? undefined : orderedCards[index + 1]
 }
 
 /**
- * Worked examples fade (Renkl & Atkinson 2003): of each chapter, the first that this learner comes to is told in full, of the others
- * what they ask, and what came of it. What is to be brought about comes after the story, never in its place.
+ * Returns `full` narration for the learner's first scenario in a chapter, and `half` (questions and outcomes only) for
+ * the rest. This fades worked examples (Renkl & Atkinson 2003). Never returns `none`: the goal follows the narration
+ * instead of replacing it.
  */
-export function narrationOf(id: string, done: Readonly<Record<string, Done>>): NarrationMode {
-  const chapter = chapters.find(({ cards }) => cards.some((card) => card.id === id))
-  return chapter?.cards.some((card) => card.id !== id && done[card.id]?.seen) ? 'half' : 'full'
+export function getFadingNarration(id: string, progress: Readonly<Record<string, ScenarioProgress>>): NarrationMode {
+  const chapter = curriculumChapters.find(({ cards }) => cards.some((card) => card.id === id))
+  return chapter?.cards.some((card) => card.id !== id && progress[card.id]?.seen) ? 'half' : 'full'
 }

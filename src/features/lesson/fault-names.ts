@@ -2,7 +2,7 @@ import { isFaultKind, type FaultKind } from '../../core/engine/interventions.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 import type { ScenarioCard } from '../../content/scenario-cards.ts'
 
-const says = defineStrings('faults-met', {
+const strings = defineStrings('faults-met', {
   crash: 'crash',
   wipe: 'lost disk',
   pause: 'pause',
@@ -23,6 +23,6 @@ const says = defineStrings('faults-met', {
   tamper: 'tampered message',
 } satisfies Record<FaultKind, string>)
 
-/** The faults that one meets in a scenario, in words. */
-export const faultsIn = (acts: ScenarioCard['acts']): readonly string[] =>
-  acts.filter(isFaultKind).map((kind) => says[kind]())
+/** Returns the display names of the faults among the given intervention kinds. */
+export const getFaultNames = (kinds: ScenarioCard['acts']): readonly string[] =>
+  kinds.filter(isFaultKind).map((kind) => strings[kind]())

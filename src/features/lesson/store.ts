@@ -6,73 +6,72 @@ import { useProgress } from './progress/store.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { narrationOf } from './curriculum.ts'
-import { isRetold } from './retold.ts'
-import { taskOf } from './task.ts'
+import { getFadingNarration } from './curriculum.ts'
+import { hasEditedStops } from './edited-stops.ts'
+import { getGoalTask } from './goal-task.ts'
 
-interface Desk {
-  /** What the rest is about: another piece of work begins anew. */
-  readonly work: Workspace | null
-  /** The goal, if the learner has asked for it or put it away. */
-  readonly isTrying?: boolean
-  readonly hasHint?: boolean
-  /** The learner wants to be told. */
-  readonly isTold?: boolean
+interface LessonState {
+  /** The workspace that the other fields apply to. They reset when the workspace changes. */
+  readonly workspace: Workspace | null
+  /** Whether the learner opened or closed the goal; `undefined` if neither. */
+  readonly isGoalOpen?: boolean
+  readonly isHintOpen?: boolean
+  readonly wantsNarration?: boolean
 }
 
-/** What the learner has chosen in the lesson that is open. */
-const useDesk = create<Desk>()(() => ({ work: null }))
+/** The learner's choices in the open lesson. */
+const useLessonStore = create<LessonState>()(() => ({ workspace: null }))
 
-export function choose(work: Workspace, choice: Omit<Desk, 'work'>): void {
-  const desk = useDesk.getState()
-  useDesk.setState({ ...(desk.work === work ? desk : {}), ...choice, work }, true)
+export function updateLessonState(workspace: Workspace, patch: Omit<LessonState, 'workspace'>): void {
+  const state = useLessonStore.getState()
+  useLessonStore.setState({ ...(state.workspace === workspace ? state : {}), ...patch, workspace }, true)
 }
 
-/** A run as it is told; variants, fixes and attempts are something to look at beside it. */
-const isTheStory = ({ variant, title }: RunEntry) => variant === undefined && title === undefined
+/** Returns true for the scenario's main run, as opposed to a variant, fix or attempt. */
+const isBaseRun = ({ variant, title }: RunEntry) => variant === undefined && title === undefined
 
-/** How much the lesson tells of the run that is shown. In a lecture hall, and of a demo, the lecturer decides. */
-function narrationNow(work: Workspace): NarrationMode {
-  if (isHeldAtStops(work)) return 'each'
-  const { runs, shown } = work.player.getState()
+/** Returns the narration mode for the displayed run. Presentations and demos ignore the learner's preference. */
+function getNarrationMode(workspace: Workspace): NarrationMode {
+  if (isHeldAtStops(workspace)) return 'each'
+  const { runs, shown } = workspace.player.getState()
   const entry = runs[shown]
-  const desk = useDesk.getState()
-  const isTold = desk.work === work && desk.isTold === true
-  if (!work.isPreset || isTold || !entry || !isTheStory(entry)) return 'full'
-  if (isRetold(entry, work.origin)) return 'each'
+  const state = useLessonStore.getState()
+  const wantsNarration = state.workspace === workspace && state.wantsNarration === true
+  if (!workspace.isPreset || wantsNarration || !entry || !isBaseRun(entry)) return 'full'
+  if (hasEditedStops(entry, workspace.origin)) return 'each'
   if (useUi.getState().theme === 'projector') return 'full'
   const { telling, scenarios } = useProgress.getState()
-  return telling === 'fading' ? narrationOf(work.origin.id, scenarios) : telling
+  return telling === 'fading' ? getFadingNarration(workspace.origin.id, scenarios) : telling
 }
 
-export function keepNarration(work: Workspace): () => void {
-  const { player } = work
+export function syncNarration(workspace: Workspace): () => void {
+  const { player } = workspace
   const update = () => {
-    const narration = narrationNow(work)
+    const narration = getNarrationMode(workspace)
     if (player.getState().narration !== narration) player.setNarration(narration)
   }
   update()
-  const stops = [player, useProgress, useDesk, useUi].map((each) => each.subscribe(update))
-  return () => stops.forEach((stop) => stop())
+  const unsubscribes = [player, useProgress, useLessonStore, useUi].map((store) => store.subscribe(update))
+  return () => unsubscribes.forEach((unsubscribe) => unsubscribe())
 }
 
-export function useHasHint(): boolean {
-  const work = useWorkspace()
-  const desk = useDesk()
-  return desk.work === work && desk.hasHint === true
+export function useIsHintOpen(): boolean {
+  const workspace = useWorkspace()
+  const state = useLessonStore()
+  return state.workspace === workspace && state.isHintOpen === true
 }
 
-/** Whether a student is working on a lecturer's exercise. Its goal and its Hand in button cannot be dismissed. */
+/** Returns true while a student works on a lecturer's exercise. The goal then cannot be dismissed. */
 export function useIsInExercise(): boolean {
   const isPresenting = useUi(({ theme }) => theme === 'projector')
-  return taskOf(useWorkspace())?.isExercise === true && !isPresenting
+  return getGoalTask(useWorkspace())?.isExercise === true && !isPresenting
 }
 
-/** Whether the goal is shown: when it is tried, where nothing else is told, and where it is what the audience is to do. */
-export function useIsTrying(): boolean {
-  const work = useWorkspace()
-  const desk = useDesk()
+/** Returns true if the goal is shown: in an exercise, if the learner opened it, or by default without narration. */
+export function useIsGoalOpen(): boolean {
+  const workspace = useWorkspace()
+  const state = useLessonStore()
   const { narration } = usePlayerState()
-  const chosen = desk.work === work ? desk.isTrying : undefined
+  const chosen = state.workspace === workspace ? state.isGoalOpen : undefined
   return useIsInExercise() || (chosen ?? narration === 'none')
 }

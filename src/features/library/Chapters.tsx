@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { translate } from '../../lib/i18n.ts'
-import { chapters, type Chapter } from '../lesson/curriculum.ts'
+import { curriculumChapters, type Chapter } from '../lesson/curriculum.ts'
 import { useProgress } from '../lesson/progress/store.ts'
 import { isDone } from './completion.ts'
 import { strings } from './strings.ts'
@@ -20,7 +20,7 @@ export function Chapters({ open, isFound, onChoose }: ChaptersProps) {
   return (
     <nav aria-label={strings.chapters()} className="max-laptop:hidden">
       <ul>
-        {chapters.map(({ title, cards }) => {
+        {curriculumChapters.map(({ title, cards }) => {
           const all = cards.length
           const shown = open.find((chapter) => chapter.title === title)?.cards.length ?? 0
           const done = cards.filter(({ id }) => isDone(id, scenarios[id])).length

@@ -7,8 +7,8 @@ import { Icon } from '../../ui/components/Icon.tsx'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { useOpener, usePlayer } from '../../ui/state/usePlayer.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { chapters } from '../lesson/curriculum.ts'
-import { forget, useProgress } from '../lesson/progress/store.ts'
+import { curriculumChapters } from '../lesson/curriculum.ts'
+import { resetProgress, useProgress } from '../lesson/progress/store.ts'
 import { Anomalies } from './anomalies/Anomalies.tsx'
 import { anomalies } from './anomalies/grid.ts'
 import { Chapters, idOf } from './Chapters.tsx'
@@ -21,7 +21,7 @@ import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
 import { getUrlsFromLab } from '../book/urls.ts'
 import { enterWorkshop } from '../workshop/enter.ts'
 import { courses, topics, type Course } from './syllabus.ts'
-import { strings as termsSay, type Term } from '../lesson/glossary/entries.ts'
+import { strings as termsSay, type GlossaryTerm } from '../lesson/glossary/glossary.ts'
 
 interface LibraryProps {
   /** Lists the user's lectures and the ready-made ones. */
@@ -41,7 +41,7 @@ export function Library({ Lectures, CoursePlan }: LibraryProps) {
   const [filters, setFilters] = useState<Chosen>(new Set())
   const found = useFound(query)
   const isShown = (id: string) => (found?.cards.has(id) ?? true) && passes(filters, id, isDone(id, scenarios[id]))
-  const open = chapters
+  const open = curriculumChapters
     .map(({ title, cards }) => ({ title, cards: cards.filter(({ id }) => isShown(id)) }))
     .filter(({ cards }) => cards.length > 0)
   const count = open.reduce((sum, { cards }) => sum + cards.length, 0)
@@ -126,7 +126,7 @@ export function Library({ Lectures, CoursePlan }: LibraryProps) {
             <section className="pt-6">
               <h2 className="text-20 font-bold">{strings.progress()}</h2>
               <p className="text-muted">{strings.staysHere()}</p>
-              <Button className="-ms-3" onClick={forget}>
+              <Button className="-ms-3" onClick={resetProgress}>
                 {strings.forget()}
               </Button>
             </section>
@@ -295,7 +295,7 @@ function inNextRow(cards: readonly HTMLElement[], at: number, step: 1 | -1): HTM
 }
 
 /** What the glossary says of the words that were searched for. */
-const Meanings = ({ terms }: { terms: readonly Term[] }) => (
+const Meanings = ({ terms }: { terms: readonly GlossaryTerm[] }) => (
   <dl>
     {terms.map((term) => (
       <div key={term} className="max-w-prose pt-4">

@@ -11,8 +11,8 @@ import { strings } from './strings.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { loadProtocolTitles } from '../../content/protocol-registry.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { Sources } from '../lesson/Sources.tsx'
-import { faultsIn } from '../lesson/fault-names.ts'
+import { ScenarioSources } from '../lesson/ScenarioSources.tsx'
+import { getFaultNames } from '../lesson/fault-names.ts'
 import { topics } from './syllabus.ts'
 import { titleOf } from './course-plans.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
@@ -149,7 +149,7 @@ function Details({ card }: { card: ScenarioCard }) {
       )}
       {needs.length > 0 && <Fact title={strings.needs()}>{needs.map(titleOf).join(', ')}</Fact>}
       <Fact title={strings.terms()}>{terms.map(translate).join(', ')}</Fact>
-      <Fact title={strings.faults()}>{faultsIn(card.acts).join(', ')}</Fact>
+      <Fact title={strings.faults()}>{getFaultNames(card.acts).join(', ')}</Fact>
       <Fact title={strings.protocol()}>{translate(use(loadProtocolTitles()).get(card.protocol) ?? '')}</Fact>
       {taught.length > 0 && (
         <Fact title={strings.topics()}>
@@ -166,7 +166,7 @@ function Details({ card }: { card: ScenarioCard }) {
         </Fact>
       )}
       <Fact title={strings.sources()}>
-        <Sources scenario={source} />
+        <ScenarioSources scenario={source} />
       </Fact>
     </dl>
   )

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { namesOf } from '../lesson/glossary/terms.ts'
-import { otherNames, strings } from '../lesson/glossary/entries.ts'
+import { getTermSynonyms } from '../lesson/glossary/find-terms.ts'
+import { termAliases, strings } from '../lesson/glossary/glossary.ts'
 import { find } from './search.ts'
 import { topics } from './syllabus.ts'
 
@@ -35,7 +35,7 @@ test.each([
 
 const planned = Object.values(topics).flatMap(({ title, near = '', nearest }) =>
   [...near.split(', '), ...(nearest === undefined ? [] : [title])].flatMap((phrase) =>
-    namesOf(phrase).map((name) => name.toLowerCase()),
+    getTermSynonyms(phrase).map((name) => name.toLowerCase()),
   ),
 )
 /** Found by what it is called, or near what was thought of: no chance likeness of letters. */
@@ -59,9 +59,9 @@ test.each([
   expect(words.split(', ').filter((word) => !isKnown(word))).toEqual([])
 })
 
-test.each([...Object.keys(strings), ...Object.keys(otherNames)])('“%s” is explained, and finds a run', (name) => {
+test.each([...Object.keys(strings), ...Object.keys(termAliases)])('“%s” is explained, and finds a run', (name) => {
   const { terms, cards } = find(name)
-  expect(namesOf(terms[0] ?? '')).toContain(name)
+  expect(getTermSynonyms(terms[0] ?? '')).toContain(name)
   expect(cards.size).toBeGreaterThan(0)
 })
 

@@ -1,9 +1,9 @@
 import MiniSearch, { type SearchOptions } from 'minisearch'
 import { scenarioCards, type ScenarioCard } from '../../content/scenario-cards.ts'
 import { translate } from '../../lib/i18n.ts'
-import { namesOf, partsOf } from '../lesson/glossary/terms.ts'
-import type { Term } from '../lesson/glossary/entries.ts'
-import { faultsIn } from '../lesson/fault-names.ts'
+import { getTermSynonyms, splitAtGlossaryTerms } from '../lesson/glossary/find-terms.ts'
+import type { GlossaryTerm } from '../lesson/glossary/glossary.ts'
+import { getFaultNames } from '../lesson/fault-names.ts'
 import { topics } from './syllabus.ts'
 
 /**
@@ -17,7 +17,7 @@ interface Found {
   /** None has all the words as they were typed: these come nearest. */
   readonly isNear: boolean
   /** What of it the glossary explains. */
-  readonly terms: readonly Term[]
+  readonly terms: readonly GlossaryTerm[]
 }
 
 /** Nobody looks for these. */
@@ -56,8 +56,8 @@ function built(): MiniSearch {
         question: translate(question),
         chapter: translate(chapter),
         protocol,
-        terms: termsOf(shelved).flatMap(namesOf).join(', '),
-        faults: [...faultsIn(shelved.acts), ...shelved.acts].join(', '),
+        terms: termsOf(shelved).flatMap(getTermSynonyms).join(', '),
+        faults: [...getFaultNames(shelved.acts), ...shelved.acts].join(', '),
         lesson: [shelved.textbook, shelved.principle, ...shelved.variants.map((variant) => variant.title)]
           .flatMap((text) => (text === undefined ? [] : [translate(text)]))
           .join(' '),
@@ -75,7 +75,7 @@ function built(): MiniSearch {
 const nearTo = (topic: string): readonly string[] =>
   Object.entries(topics).flatMap(([id, { title, near, nearest }]) => [
     ...(nearest === topic ? [translate(title)] : []),
-    ...(near !== undefined && (nearest ?? id) === topic ? near.split(', ').flatMap(namesOf) : []),
+    ...(near !== undefined && (nearest ?? id) === topic ? near.split(', ').flatMap(getTermSynonyms) : []),
   ])
 
 /** Words of these stand in other scenarios, which are not about it. */
@@ -109,7 +109,7 @@ export function find(query: string): Found {
   return {
     cards: new Map(found.map(({ id, terms }) => [String(id), meantBy(terms, String(id))])),
     isNear,
-    terms: partsOf(query).flatMap(({ term }) => term ?? []),
+    terms: splitAtGlossaryTerms(query).flatMap(({ term }) => term ?? []),
   }
 }
 
@@ -121,5 +121,5 @@ function meantBy(words: readonly string[], id: string): readonly string[] {
       .toLowerCase()
       .split(/[^\p{L}\p{N}]+/u)
       .some((word) => words.includes(word))
-  return card ? [...termsOf(card), ...faultsIn(card.acts)].filter(isMeant) : []
+  return card ? [...termsOf(card), ...getFaultNames(card.acts)].filter(isMeant) : []
 }

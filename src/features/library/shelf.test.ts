@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { scenarioIds } from '../../content/scenario-registry.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
-import { chapters, nextAfter, narrationOf } from '../lesson/curriculum.ts'
-import { faultsIn } from '../lesson/fault-names.ts'
+import { curriculumChapters, getNextScenario, getFadingNarration } from '../lesson/curriculum.ts'
+import { getFaultNames } from '../lesson/fault-names.ts'
 import { plans } from './course-plans.ts'
 import { find } from './search.ts'
 import { courses, topics } from './syllabus.ts'
@@ -17,7 +17,7 @@ test.each(scenarioIds)('%s says what a library wants to know', (id) => {
   expect(taught.filter((topic) => !(topic in topics))).toEqual([])
   expect(needs.filter((need) => need === id || !scenarioIds.includes(need))).toEqual([])
   // Some show what goes wrong without any fault; what an operator does is none.
-  expect(faultsIn(shelved.acts).length > 0).toBe(shelved.acts.some((kind) => kind !== 'op'))
+  expect(getFaultNames(shelved.acts).length > 0).toBe(shelved.acts.some((kind) => kind !== 'op'))
 })
 
 test('a search finds by the course that teaches it, and by a prefix', () => {
@@ -54,24 +54,24 @@ test('a title finds its scenario alone', () => {
 })
 
 test('the curriculum goes on from chapter to chapter, and ends', () => {
-  expect(nextAfter('E1')?.id).toBe('E2')
+  expect(getNextScenario('E1')?.id).toBe('E2')
   const walked: string[] = []
-  let here = chapters[0]?.cards[0]?.id
+  let here = curriculumChapters[0]?.cards[0]?.id
   while (here !== undefined && !walked.includes(here)) {
     walked.push(here)
-    here = nextAfter(here)?.id
+    here = getNextScenario(here)?.id
   }
   expect(here).toBeUndefined()
   expect(walked.toSorted()).toEqual(scenarioIds.toSorted())
-  expect(nextAfter('nowhere')).toBeUndefined()
+  expect(getNextScenario('nowhere')).toBeUndefined()
 })
 
 test('of a chapter, the first that one comes to is told in full, the others half: none begins with what is to be done', () => {
   const seen = { seen: true } as const
-  expect(narrationOf('F3', {})).toBe('full')
-  expect(narrationOf('F1', { F3: seen })).toBe('half')
-  expect(narrationOf('F2', { F1: seen, F3: seen })).toBe('half')
-  expect(narrationOf('F3', { F3: seen, E1: seen, F1: {} })).toBe('full')
+  expect(getFadingNarration('F3', {})).toBe('full')
+  expect(getFadingNarration('F1', { F3: seen })).toBe('half')
+  expect(getFadingNarration('F2', { F1: seen, F3: seen })).toBe('half')
+  expect(getFadingNarration('F3', { F3: seen, E1: seen, F1: {} })).toBe('full')
 })
 
 test.each([

@@ -8,7 +8,7 @@ import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useOpener } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
-import { Sources } from '../lesson/Sources.tsx'
+import { ScenarioSources } from '../lesson/ScenarioSources.tsx'
 import { isPublished, type Entry } from './entries.ts'
 import { fitsStage, openPoint } from './openPoint.ts'
 import { play, stop, useLiterature, type Playing } from './store.ts'
@@ -123,7 +123,7 @@ function Grounds({ entry: { experiment, study } }: { entry: Entry }) {
           title={strings.source()}
           texts={[strings.where({ where: translate(study.source.where), readIn: translate(study.provenance) })]}
         >
-          <Sources scenario={{ sources: [study.source] }} />
+          <ScenarioSources scenario={{ sources: [study.source] }} />
         </Part>
       )}
     </div>

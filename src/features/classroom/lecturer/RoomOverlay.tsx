@@ -90,7 +90,7 @@ export function RoomOverlay() {
     <>
       {goal && isGoalCaptioned && (
         <div className="hall-task contents">
-          <CaptionBox tone="plain" over={strings.exercise()} text={translate(goal.say)} action={<BigPlayButton />} />
+          <CaptionBox tone="plain" heading={strings.exercise()} text={translate(goal.say)} action={<BigPlayButton />} />
         </div>
       )}
       <aside aria-label={strings.overlay()} className="wall" data-voting={openQuestion && ''}>

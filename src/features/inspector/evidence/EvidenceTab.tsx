@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
-import { GoalInFull } from '../../lesson/GoalLine.tsx'
+import { GoalSection } from '../../lesson/GoalStatus.tsx'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { FailureCombinations } from './FailureCombinations.tsx'
 import { CounterfactualTable } from './CounterfactualTable.tsx'
@@ -18,7 +18,7 @@ const MetricsTable = lazyComponent(() => import('./MetricsTable.tsx'), 'MetricsT
 export function EvidenceTab() {
   return (
     <>
-      <GoalInFull />
+      <GoalSection />
       <FailureCombinations />
       <CounterfactualTable />
       <PerEditEffects />

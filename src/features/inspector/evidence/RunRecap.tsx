@@ -4,7 +4,7 @@ import { translate } from '../../../lib/i18n.ts'
 import { Section } from '../../../ui/components/Section.tsx'
 import { withNonBreakingOperators } from '../../../ui/browser/non-breaking-spaces.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { outcomeOf, quoted } from '../../lesson/outcome.ts'
+import { getQuestionOutcome, toAnswerParam } from '../../lesson/question-outcome.ts'
 import { MomentList } from './MomentList.tsx'
 import { strings } from './strings.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
@@ -55,14 +55,14 @@ function getGuess(player: Player) {
   )
   const answer = stop && answers.get(getStopKey(stop))
   if (!stop || answer === undefined) return undefined
-  const { said: chosen, right: correct } = outcomeOf({ stop, answer })
+  const { chosen, correct } = getQuestionOutcome({ stop, answer })
   if (!chosen || !correct) return undefined
   const isRight = chosen.right === true
   return {
     isRight,
     text: isRight
       ? strings.guessRight()
-      : strings.guessWrong({ said: quoted(chosen).answer, right: quoted(correct).answer }),
+      : strings.guessWrong({ said: toAnswerParam(chosen).answer, right: toAnswerParam(correct).answer }),
   }
 }
 

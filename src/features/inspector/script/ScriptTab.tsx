@@ -3,7 +3,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { useWorkspace, usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { About } from '../../lesson/About.tsx'
+import { LessonInfo } from '../../lesson/LessonInfo.tsx'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { strings } from './strings.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
@@ -31,7 +31,7 @@ export function ScriptTab() {
       </Collapsible>
       <KnobsPanel />
       <Collapsible id="lesson" title={strings.lesson()}>
-        <About />
+        <LessonInfo />
       </Collapsible>
       <Collapsible id="yourOwn" title={strings.customize()}>
         <p className="mb-2 text-14 text-muted">{strings.customizeHint()}</p>

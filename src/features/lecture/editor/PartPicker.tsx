@@ -4,7 +4,7 @@ import { scenarioCards, type ScenarioCard } from '../../../content/scenario-card
 import { ScenarioPicture } from '../../library/thumbnails/Picture.tsx'
 import { SearchField, useFound } from '../../library/SearchField.tsx'
 import { strings as libraryStrings } from '../../library/strings.ts'
-import { chapters } from '../../lesson/curriculum.ts'
+import { curriculumChapters } from '../../lesson/curriculum.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { getPartThumbnailId, preloadPartInfo } from '../part-info.ts'
 import { PART_DRAG_TYPE, type DraggedPart } from './PartList.tsx'
@@ -33,7 +33,7 @@ export function PartPicker({ field }: { field: RefObject<HTMLInputElement | null
           cards: [...found.cards.keys()].flatMap((id) => scenarioCards.get(id) ?? []),
         },
       ]
-    : chapters.map(({ title, cards }) => ({ title: translate(title), cards }))
+    : curriculumChapters.map(({ title, cards }) => ({ title: translate(title), cards }))
   return (
     <section aria-label={strings.chooseScenarios()} className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
       <div className="items-center gap-4 tablet:flex">

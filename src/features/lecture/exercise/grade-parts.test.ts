@@ -7,7 +7,7 @@ import { toAudienceLecture, decodeLecture, encodeLecture } from '../../../runtim
 import { createSubmissionLink } from '../../../runtime/share-link/run-link.ts'
 import { createShareLink } from '../../../runtime/share-link/share-run.ts'
 import { linkTo } from '../../share/linkTo.ts'
-import { standingOf, tryIt } from '../../lesson/attempt.ts'
+import { getAttemptStatus, startAttempt } from '../../lesson/goal-attempt.ts'
 import { openLecturePart, openPartRun } from '../open-part.ts'
 
 const origin = await loadScenario('E3')
@@ -31,12 +31,12 @@ test.each<[string, LecturePart]>([
   const lecture = { lecture: 1, title: '', parts: [{ ...source, goal }] } as const
   const [part = {}] = decodeLecture(encodeLecture(toAudienceLecture(lecture))).parts
   const workspace = await openLecturePart(part)
-  tryIt(workspace)
-  expect(standingOf(workspace)).toMatchObject({ kind: 'attempt', isUntouched: true })
+  startAttempt(workspace)
+  expect(getAttemptStatus(workspace)).toMatchObject({ kind: 'attempt', isUntouched: true })
   workspace.player.intervene({ do: 'crash', node: 'n3' })
-  expect(standingOf(workspace)).toMatchObject({ kind: 'attempt', effort: { faults: 1, settings: 0 } })
+  expect(getAttemptStatus(workspace)).toMatchObject({ kind: 'attempt', changeCount: { faults: 1, settings: 0 } })
   workspace.player.seekToEnd()
-  const status = standingOf(workspace)
+  const status = getAttemptStatus(workspace)
   const link = createSubmissionLink(await linkTo(workspace), { name: 'Ana', why: 'So.' })
 
   const authored = (await openPartRun({ ...source })).player.run().plan.scenario

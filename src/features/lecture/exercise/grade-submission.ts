@@ -5,7 +5,7 @@ import { createBatchWorker } from '../../batch/worker-pool.ts'
 import { strings } from './strings.ts'
 import { formatList } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { whyNot } from '../../lesson/attempt.ts'
+import { explainMissedGoal } from '../../lesson/goal-attempt.ts'
 
 const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 
@@ -48,6 +48,6 @@ export function describeGrade(grade: SubmissionGrade): string {
     case 'untouched':
       return strings.untouched()
     case 'judged':
-      return grade.state === 'reached' ? strings.reached() : strings.missed({ why: whyNot(grade) })
+      return grade.state === 'reached' ? strings.reached() : strings.missed({ why: explainMissedGoal(grade) })
   }
 }

@@ -7,7 +7,7 @@ import { openPreset, type Workspace } from '../../../ui/state/workspace.ts'
 import { createRewoundWorkspace } from '../../../ui/state/workspace-helpers.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { toggleCompare } from '../../runs/compare/pair.ts'
-import { addFix } from '../../lesson/fix.tsx'
+import { addFixRun } from '../../lesson/compare-fix.tsx'
 import { openLectureAt } from '../open-part.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { restoreLecturePosition, lecturePositionSync } from './sync.ts'
@@ -94,7 +94,7 @@ const detours: Readonly<Record<string, (page: FakeWindow) => unknown>> = {
   },
   'a step back': (page) => page.player.stepEvent(-1),
   'a rewind': (page) => page.player.seekToStart(),
-  'the fix': (page) => page.workspace && addFix(page.workspace),
+  'the fix': (page) => page.workspace && addFixRun(page.workspace),
   'two runs side by side': (page) => {
     page.player.seekToStart()
     page.player.intervene({ do: 'crash', node: 'd2' })

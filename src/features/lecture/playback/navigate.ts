@@ -3,7 +3,7 @@ import { getSlideAction, type Slide } from '../../../runtime/lecture/slides.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
 import { markKept } from '../../saved-work/unsaved.ts'
-import { choose } from '../../lesson/store.ts'
+import { updateLessonState } from '../../lesson/store.ts'
 import { openLectureAt, getPartSlides, showSlide } from '../open-part.ts'
 import { isLecturePart, useLecturePosition, type LecturePosition } from '../../../ui/state/lecture-position.ts'
 import { getShownSlidePosition } from './track-slide.ts'
@@ -68,7 +68,7 @@ export async function stepLecture(workspace: Workspace, show: ShowWorkspace, dir
 export function returnToSlide(workspace: Workspace): void {
   const { lecture, part, slide, answers } = useLecturePosition.getState()
   // Returning to the slide also closes the goal that the user was attempting.
-  choose(workspace, { isTrying: false })
+  updateLessonState(workspace, { isGoalOpen: false })
   showSlide(workspace, getPartSlides(workspace, lecture?.parts[part] ?? {})[slide ?? 0], answers)
 }
 

@@ -16,7 +16,7 @@ import { useUi } from '../../../ui/state/ui-store.ts'
 import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
 import { lecturePositionSchema, type StoredLecturePosition } from './position-schema.ts'
 import { returnToSlide } from './navigate.ts'
-import { setExercise } from '../../lesson/task.ts'
+import { setExercise } from '../../lesson/goal-task.ts'
 import { keepGiven } from '../../saved-work/last-session.ts'
 
 /** Restores the data that a serialized workspace lacks: the part's authored run and its exercise. */

@@ -4,26 +4,27 @@ import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { useAside } from '../aside.ts'
+import { useSideQuestion } from '../side-question.ts'
 import { CaptionBox } from './CaptionBox.tsx'
 
-const Said = lazyComponent(() => import('./Caption.tsx'), 'Caption')
-const Lesson = lazyComponent(() => import('../Lesson.tsx'), 'Lesson')
-const InHand = lazyComponent(() => import('./ToolPrompt.tsx'), 'ToolPrompt')
+const Caption = lazyComponent(() => import('./Caption.tsx'), 'Caption')
+const LessonCaption = lazyComponent(() => import('../LessonCaption.tsx'), 'LessonCaption')
+const ToolPrompt = lazyComponent(() => import('./ToolPrompt.tsx'), 'ToolPrompt')
 
-/** The largest text under the stage. A question takes its place while one is asked, and at the end what comes next stands with it. */
+/** The text area below the stage. Shows the active tool's prompt, the lesson's current stop or the caption. */
 export function CaptionBand() {
   const { question } = useWorkspace().origin
   const { stop, status } = usePlayerState()
   const tool = useUi((ui) => ui.tool)
-  const aside = useAside()
-  // Before the first question and the first tool, so that each comes at once.
+  const sideQuestion = useSideQuestion()
+  // Preload both, so that the first question and the first tool prompt appear without delay.
   useEffect(() => {
-    Lesson.load()
-    InHand.load()
+    LessonCaption.load()
+    ToolPrompt.load()
   }, [])
-  const meanwhile = <CaptionBox tone="plain" text={translate(question)} action={<BigPlayButton />} />
-  if (tool) return <InHand tool={tool} fallback={meanwhile} />
-  if (stop || aside || status === 'ended') return <Lesson stop={stop} status={status} fallback={meanwhile} />
-  return <Said fallback={meanwhile} />
+  const fallback = <CaptionBox tone="plain" text={translate(question)} action={<BigPlayButton />} />
+  if (tool) return <ToolPrompt tool={tool} fallback={fallback} />
+  if (stop || sideQuestion || status === 'ended')
+    return <LessonCaption stop={stop} status={status} fallback={fallback} />
+  return <Caption fallback={fallback} />
 }

@@ -6,57 +6,57 @@ import type { Caption } from '../../../view-model/narration/caption.ts'
 import { strings } from '../../../ui/strings.ts'
 import './caption.css'
 
-const Explained = lazyComponent(() => import('../glossary/GlossaryText.tsx'), 'GlossaryText')
+const GlossaryText = lazyComponent(() => import('../glossary/GlossaryText.tsx'), 'GlossaryText')
 
-interface SaidBandProps {
+interface CaptionBoxProps {
   readonly label?: string
   readonly tone: Caption['tone']
-  /** It has just come: red follows what is drawn on the stage. */
+  /** Whether the caption just appeared. It then animates in after a delay, so that the stage effect comes first. */
   readonly isNew?: boolean
-  /** What was done, in a run that somebody has acted upon. */
-  readonly act?: IconName | undefined
-  /** In small letters, before the sentence. */
-  readonly over?: ReactNode
+  /** The icon of the user edit that the caption describes. */
+  readonly editIcon?: IconName | undefined
+  /** Small text above the sentence. */
+  readonly heading?: ReactNode
   readonly text: string
   readonly children?: ReactNode
-  /** At the far end. */
+  /** A button at the end of the box. */
   readonly action?: ReactNode
 }
 
-/** One sentence, large, and quietly beneath it what belongs to it. A broken promise comes on red, with the octagon; an act of one's own in ink. */
+/** A large caption with optional details below it. Violations are red; user edits show their icon. */
 export function CaptionBox({
   label = strings.whatIsHappening(),
   tone,
   isNew = false,
-  act,
-  over,
+  editIcon,
+  heading,
   text,
   children,
   action,
-}: SaidBandProps) {
-  const band = useRef<HTMLElement>(null)
-  useFitted(band)
+}: CaptionBoxProps) {
+  const box = useRef<HTMLElement>(null)
+  useShrinkToFit(box)
   return (
     <section
-      ref={band}
+      ref={box}
       aria-label={label}
       className="page-caption said-band"
-      data-tone={act ? 'act' : tone}
+      data-tone={editIcon ? 'act' : tone}
       data-new={isNew}
     >
       {tone === 'broken' ? (
         <ViolationIcon size={48} />
       ) : (
-        act && (
+        editIcon && (
           <span className="said-act">
-            <Icon name={act} size={30} />
+            <Icon name={editIcon} size={30} />
           </span>
         )
       )}
       <div className="said">
-        {over && <p className="said-over">{over}</p>}
+        {heading && <p className="said-over">{heading}</p>}
         <p className="said-text">
-          <Explained text={text} fallback={withNonBreakingOperators(text)} />
+          <GlossaryText text={text} fallback={withNonBreakingOperators(text)} />
         </p>
         {children}
       </div>
@@ -65,39 +65,37 @@ export function CaptionBox({
   )
 }
 
-/** Of the sentence's type, as shares of what it is liked best in. */
-const SIZES = [1, 0.88, 0.76, 0.64, 0.54]
-const AIR_PX = 8
+const FONT_SCALES = [1, 0.88, 0.76, 0.64, 0.54]
+const PADDING_PX = 8
 
-/** The band never grows: what is too long for it is written smaller. */
-function useFitted(band: RefObject<HTMLElement | null>): void {
+/** Scales the font down until the text fits, so that the box never grows. */
+function useShrinkToFit(box: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
-    const { current } = band
+    const { current } = box
     if (!current) return undefined
-    // An observer looks once at the beginning too: when the frame has been laid out, and before it is painted.
-    const watch = new ResizeObserver(() => void SIZES.some((size) => fits(current, size)))
-    watch.observe(current)
-    return () => watch.disconnect()
+    // A ResizeObserver also fires once at the start, after layout and before paint.
+    const observer = new ResizeObserver(() => void FONT_SCALES.some((scale) => tryFontScale(current, scale)))
+    observer.observe(current)
+    return () => observer.disconnect()
   })
 }
 
-function fits(band: HTMLElement, size: number): boolean {
-  band.style.setProperty('--fit', String(size))
-  const said = band.querySelector<HTMLElement>('.said')
-  return (said?.offsetHeight ?? 0) <= band.clientHeight - AIR_PX && band.scrollHeight <= band.clientHeight
+function tryFontScale(box: HTMLElement, scale: number): boolean {
+  box.style.setProperty('--fit', String(scale))
+  const content = box.querySelector<HTMLElement>('.said')
+  return (content?.offsetHeight ?? 0) <= box.clientHeight - PADDING_PX && box.scrollHeight <= box.clientHeight
 }
 
-/** Where the page scrolls: what an answer is awaited to is brought into view; what comes in its place is read from its beginning. */
-export function useInView(awaiting: object | undefined): void {
+/** Scrolls the caption into view when a question appears, or when the next caption's top is out of view. */
+export function useScrollToCaption(question: object | undefined): void {
   useEffect(() => {
-    const band = document.querySelector('.page-caption')
-    if (band && (awaiting || isBegun(band))) band.scrollIntoView({ block: 'nearest' })
-  }, [awaiting])
+    const box = document.querySelector('.page-caption')
+    if (box && (question || isTopScrolledOut(box))) box.scrollIntoView({ block: 'nearest' })
+  }, [question])
 }
 
-/** Its end is in sight, its beginning is not. */
-function isBegun(band: Element): boolean {
-  const edge = Math.max(0, band.parentElement?.getBoundingClientRect().top ?? 0)
-  const { top, bottom } = band.getBoundingClientRect()
+function isTopScrolledOut(box: Element): boolean {
+  const edge = Math.max(0, box.parentElement?.getBoundingClientRect().top ?? 0)
+  const { top, bottom } = box.getBoundingClientRect()
   return top < edge && bottom > edge
 }

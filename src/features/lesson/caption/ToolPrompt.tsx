@@ -9,13 +9,13 @@ import type { FaultTool } from '../../../ui/state/stage-target.ts'
 import { hasLinks } from '../../../view-model/scene/link-model.ts'
 import { strings } from '../../../ui/stage/tools/strings.ts'
 
-/** While a tool is in the hand, the sentence asks what it is for. */
+/** Replaces the caption with instructions while a fault tool is active. */
 export function ToolPrompt({ tool }: { tool: FaultTool }) {
   const player = usePlayer()
-  const isIdle = useUi(({ toolTargets: reach }) => reach.length === 0)
-  // A phone has neither keys nor clicks.
-  const isTouched = useMediaQuery('(pointer: coarse)')
-  // Where the page scrolls as one, what can be aimed at comes into sight.
+  const hasNoTargets = useUi(({ toolTargets }) => toolTargets.length === 0)
+  // Touch devices get instructions without keys and clicks.
+  const isTouch = useMediaQuery('(pointer: coarse)')
+  // If the whole page scrolls, bring the stage and its targets into view.
   useEffect(() => {
     document.querySelector('.page-stage')?.scrollIntoView({ block: 'nearest' })
   }, [])
@@ -25,16 +25,16 @@ export function ToolPrompt({ tool }: { tool: FaultTool }) {
       text={strings[`${tool}What`]()}
       action={
         <Button variant="outline" onClick={() => deactivateTool(player)}>
-          {strings.cancelTool()} {!isTouched && <span className="text-13 text-muted">{strings.escape()}</span>}
+          {strings.cancelTool()} {!isTouch && <span className="text-13 text-muted">{strings.escape()}</span>}
         </Button>
       }
     >
       <p className="said-why">
-        {isIdle && tool === 'drop'
+        {hasNoTargets && tool === 'drop'
           ? strings.noMessagesInFlight()
-          : isIdle && tool === 'cut'
+          : hasNoTargets && tool === 'cut'
             ? strings[hasLinks(player.run().plan) ? 'cutHiddenLinks' : 'noLinks']()
-            : strings[`${tool}${isTouched ? 'ByTouch' : 'How'}`]()}
+            : strings[`${tool}${isTouch ? 'ByTouch' : 'How'}`]()}
       </p>
     </CaptionBox>
   )

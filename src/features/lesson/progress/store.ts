@@ -4,30 +4,29 @@ import { type NarrationMode, getActiveStops } from '../../../runtime/player/stop
 import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
 import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { isRetold } from '../retold.ts'
+import { hasEditedStops } from '../edited-stops.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 
-/** What a learner has done with a scenario. */
-export interface Done {
-  /** Played to its end, or to its last stop. */
+export interface ScenarioProgress {
+  /** Whether the learner played the scenario to its end or to its last stop. */
   readonly seen?: true
-  /** The option chosen, by question: the variant's id and the number of the stop. */
+  /** The option chosen for each question, keyed by `variantId:stopIndex`. */
   readonly answers?: Readonly<Record<string, number>>
-  /** The goal was reached. */
+  /** Whether the learner reached the scenario's goal. */
   readonly reached?: true
 }
 
-interface Progress {
-  readonly scenarios: Readonly<Record<string, Done>>
-  /** How much lessons tell; `fading`: less with each scenario of a chapter. */
+interface LearnerProgress {
+  readonly scenarios: Readonly<Record<string, ScenarioProgress>>
+  /** The preferred narration mode. `fading` narrates less after the first scenario of a chapter. */
   readonly telling: Exclude<NarrationMode, 'each'> | 'fading'
 }
 
 const KEY = 'faultline.progress'
-const kept = webStorageItem('localStorage', KEY)
+const storage = webStorageItem('localStorage', KEY)
 
-/** Another tab has kept something. */
-export function listenToOtherTabs(): () => void {
+/** Reloads the progress whenever another tab saves it. Returns an unsubscribe function. */
+export function syncProgressAcrossTabs(): () => void {
   const onStorage = ({ key }: StorageEvent) => {
     if (key === KEY) useProgress.setState(read())
   }
@@ -35,61 +34,64 @@ export function listenToOtherTabs(): () => void {
   return () => removeEventListener('storage', onStorage)
 }
 
-/** It stays in this browser. */
-export const useProgress = create<Progress>()(read)
+/** The learner's progress, saved only in `localStorage`. */
+export const useProgress = create<LearnerProgress>()(read)
 
-function read(): Progress {
-  const json = tryParseJson(kept.read())
+function read(): LearnerProgress {
+  const json = tryParseJson(storage.read())
   const { scenarios, telling } = isRecord(json) ? json : {}
   return {
     scenarios: isRecord(scenarios)
-      ? Object.fromEntries(Object.entries(scenarios).flatMap(([id, done]) => (isRecord(done) ? [[id, done]] : [])))
+      ? Object.fromEntries(
+          Object.entries(scenarios).flatMap(([id, progress]) => (isRecord(progress) ? [[id, progress]] : [])),
+        )
       : {},
     telling: telling === 'full' || telling === 'half' || telling === 'none' ? telling : 'fading',
   }
 }
 
-function write(progress: Progress): void {
+function write(progress: LearnerProgress): void {
   useProgress.setState(progress)
-  kept.write(JSON.stringify(progress))
+  storage.write(JSON.stringify(progress))
 }
 
-export function note(id: string, more: Done): void {
+export function recordProgress(id: string, update: ScenarioProgress): void {
   const { scenarios, telling } = useProgress.getState()
   const before = scenarios[id] ?? {}
-  const done = {
+  const merged = {
     ...before,
-    ...more,
-    ...(more.answers && { answers: { ...before.answers, ...more.answers } }),
+    ...update,
+    ...(update.answers && { answers: { ...before.answers, ...update.answers } }),
   }
-  if (JSON.stringify(done) === JSON.stringify(before)) return
-  write({ telling, scenarios: { ...scenarios, [id]: done } })
+  if (JSON.stringify(merged) === JSON.stringify(before)) return
+  write({ telling, scenarios: { ...scenarios, [id]: merged } })
 }
 
-export const tell = (telling: Progress['telling']): void => write({ ...useProgress.getState(), telling })
+export const setNarrationPreference = (telling: LearnerProgress['telling']): void =>
+  write({ ...useProgress.getState(), telling })
 
-export const forget = (): void => write({ ...useProgress.getState(), scenarios: {} })
+export const resetProgress = (): void => write({ ...useProgress.getState(), scenarios: {} })
 
-/** Notes what is done with a scenario of the catalogue: seen to the end, and which answers were given. */
-export function keepProgress({ player, origin, isPreset }: Workspace): () => void {
-  const look = () => {
-    const { theme, onboardingStep: welcome } = useUi.getState()
-    // Whoever presents or rehearses learns nothing, and a newcomer's cluster has no story to be seen.
-    if (theme === 'projector' || welcome !== null) return
+/** Records which built-in scenarios the learner finishes and the answers given. Returns an unsubscribe function. */
+export function trackProgress({ player, origin, isPreset }: Workspace): () => void {
+  const onChange = () => {
+    const { theme, onboardingStep } = useUi.getState()
+    // Presenting, rehearsing and onboarding do not count as progress.
+    if (theme === 'projector' || onboardingStep !== null) return
     const { runs, shown, stop, status } = player.getState()
     const entry = runs[shown]
     if (!entry || !(entry.source?.isPreset ?? isPreset)) return
     const { id } = entry.source?.origin ?? origin
-    // What somebody has made of it tells nothing of it.
+    // A run with user edits does not count either.
     if (!isAuthoredRun(entry.run.plan)) return
-    if (status === 'ended') note(id, { seen: true })
-    // What a lecturer asks in a demo is no question of the scenario's.
-    if (isRetold(entry, origin)) return
+    if (status === 'ended') recordProgress(id, { seen: true })
+    // Questions in edited stops belong to the lecturer, not to the scenario.
+    if (hasEditedStops(entry, origin)) return
     const last = getActiveStops(entry.run.plan).length - 1
-    if (stop?.index === last) note(id, { seen: true })
+    if (stop?.index === last) recordProgress(id, { seen: true })
     if (typeof stop?.answer === 'number') {
-      note(id, { answers: { [`${entry.variant ?? ''}:${stop.index}`]: stop.answer } })
+      recordProgress(id, { answers: { [`${entry.variant ?? ''}:${stop.index}`]: stop.answer } })
     }
   }
-  return player.subscribe(look)
+  return player.subscribe(onChange)
 }

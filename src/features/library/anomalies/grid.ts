@@ -8,7 +8,7 @@ import { createRun, runTimeSliced } from '../../../ui/state/time-slicing.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { openPreset, type Workspace } from '../../../ui/state/workspace.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { choose } from '../../lesson/store.ts'
+import { updateLessonState } from '../../lesson/store.ts'
 import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 
@@ -81,7 +81,7 @@ export async function openAt({ id }: Anomaly, level: Level): Promise<Workspace> 
   if (origin.knobs?.['level'] === level.level) {
     const work = await openPreset(id)
     // Whoever comes from the grid wants to see it, and not to try the goal.
-    choose(work, { isTold: true })
+    updateLessonState(work, { wantsNarration: true })
     return work
   }
   const variant = variantAt(origin, level.level)

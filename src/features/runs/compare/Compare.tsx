@@ -18,7 +18,7 @@ import {
   type TraceDivergence as Parted,
 } from '../../../view-model/narration/compare/trace-divergence.ts'
 
-const Lesson = lazyComponent(() => import('../../lesson/Lesson.tsx'), 'Lesson')
+const Lesson = lazyComponent(() => import('../../lesson/LessonCaption.tsx'), 'LessonCaption')
 
 /** Two runs under one playhead: what became of each, and what the better one costs. A question takes the place of the price. */
 export function Compare() {

@@ -1,5 +1,5 @@
 import { usePlayerState, usePlayer } from '../../../ui/state/usePlayer.ts'
-import { SeeTheFix } from '../../lesson/fix.tsx'
+import { ShowFixButton } from '../../lesson/compare-fix.tsx'
 import { useId } from 'react'
 import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -16,7 +16,7 @@ export function RunControls() {
   return (
     <>
       {runs.length > 1 && <Runs />}
-      <SeeTheFix />
+      <ShowFixButton />
     </>
   )
 }

@@ -3,8 +3,8 @@ import { scenarioIds } from '../../../content/scenario-registry.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { openPreset } from '../../../ui/state/workspace.ts'
 import { isOwn } from '../../saved-work/unsaved.ts'
-import { placesIn } from '../../lesson/counterfactual/story.ts'
-import { offersNext } from '../../lesson/offers-next.ts'
+import { findAuthoredAndEdited } from '../../lesson/counterfactual/authored-run.ts'
+import { isAtLessonEnd } from '../../lesson/lesson-end.ts'
 import {
   haveSameInitialState,
   describeDivergence,
@@ -43,9 +43,9 @@ test.each([
   const story = player.getState().runs[0]?.run
   endComparing(player)
   expect(player.run()).toBe(story)
-  expect(offersNext(player.getState())).toBe(true)
+  expect(isAtLessonEnd(player.getState())).toBe(true)
   expect(isOwn(work)).toBe(false)
-  expect(placesIn(work)).toEqual({ story: 0, other: 1 })
+  expect(findAuthoredAndEdited(work)).toEqual({ authored: 0, edited: 1 })
 })
 
 test('whoever looks at the fixed run alone is told that it is the fixed one, whatever was done in it', async () => {
@@ -53,7 +53,7 @@ test('whoever looks at the fixed run alone is told that it is the fixed one, wha
   const { player } = work
   player.compare(null)
   expect(hasFixApplied(player.run(), work)).toBe(true)
-  expect(placesIn(work)).toEqual({ story: 0, other: 1 })
+  expect(findAuthoredAndEdited(work)).toEqual({ authored: 0, edited: 1 })
   player.seek(1_000_000)
   player.intervene({ do: 'crash', node: 'n2' })
   expect(hasFixApplied(player.run(), work)).toBe(true)

@@ -9,8 +9,6 @@ import { stepSignificant } from '../../../ui/timeline/stepping/next-violation.ts
 import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import { getCaption } from '../../../view-model/narration/caption.ts'
 
-/** What every story says while it plays. */
-
 const runs = await Promise.all(
   scenarioIds.map(async (id) => {
     const scenario = await loadScenario(id)
@@ -18,39 +16,39 @@ const runs = await Promise.all(
   }),
 )
 
-test.each(runs)('%s: red is said where a promise has just broken, and only there', (_, run) => {
+test.each(runs)('%s: captions are red exactly at the cues that report a violation', (_, run) => {
   const { plan, timeline } = run
   timeline.advanceTo(plan.endsAt)
-  const red = getCues(plan).map(({ at, text: say }) => ({
-    say,
+  const actual = getCues(plan).map(({ at, text }) => ({
+    text,
     isRed: getCaption(run, timeline.momentAt(at)).tone === 'broken',
   }))
-  expect(red).toEqual(getCues(plan).map(({ text: say, isBroken }) => ({ say, isRed: isBroken })))
+  expect(actual).toEqual(getCues(plan).map(({ text, isBroken }) => ({ text, isRed: isBroken })))
 })
 
-test.each(runs)('%s: a step by significant events passes no moment at which a promise breaks', (_, run) => {
+test.each(runs)('%s: stepping by significant events never skips a violation', (_, run) => {
   const { plan, timeline } = run
   timeline.advanceTo(plan.endsAt)
-  const { violated: broken } = getRunStatus(run, timeline.momentAt(plan.endsAt))
-  const times = broken.flatMap(({ since = plan.endsAt }) => (since < plan.endsAt ? since : []))
+  const { violated } = getRunStatus(run, timeline.momentAt(plan.endsAt))
+  const times = violated.flatMap(({ since = plan.endsAt }) => (since < plan.endsAt ? since : []))
   const player = createPlayer({ run, at: 0 })
   player.setNarration('none')
-  const stepped = (from: Micros, by: 1 | -1) => {
+  const stepFrom = (from: Micros, direction: 1 | -1) => {
     player.seekToMoment(timeline.momentAt(from))
-    stepSignificant(player, by)
+    stepSignificant(player, direction)
     return player.getState().at
   }
-  const passed = [...new Set(times)].filter((at) => stepped(at - 1, 1) > at || stepped(at + 1, -1) < at)
-  expect(passed).toEqual([])
+  const skipped = [...new Set(times)].filter((at) => stepFrom(at - 1, 1) > at || stepFrom(at + 1, -1) < at)
+  expect(skipped).toEqual([])
 })
 
-test.each(runs)('%s asks within 20 s of watching, and is over within 40', (_, { plan }) => {
-  const msTo = (us: number) => {
+test.each(runs)('%s asks its question within 20 s of playback and ends within 40 s', (_, { plan }) => {
+  const playbackMs = (us: number) => {
     let ms = 0
     for (let at = 0; at < us; ms += 50) at += getPlaybackAdvance(plan, at, 50)
     return ms
   }
-  const asked = plan.scenario.stops?.find(({ ask }) => ask !== undefined)?.when
-  expect(typeof asked === 'number' ? msTo(asked * 1000) : 0).toBeLessThan(20_000)
-  expect(msTo(plan.endsAt)).toBeLessThan(40_000)
+  const questionAt = plan.scenario.stops?.find(({ ask }) => ask !== undefined)?.when
+  expect(typeof questionAt === 'number' ? playbackMs(questionAt * 1000) : 0).toBeLessThan(20_000)
+  expect(playbackMs(plan.endsAt)).toBeLessThan(40_000)
 })

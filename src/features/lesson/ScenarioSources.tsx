@@ -4,16 +4,16 @@ import { strings } from './strings.ts'
 import type { ReactNode } from 'react'
 import { LinkHost } from '../../ui/components/LinkHost.tsx'
 
-/** Where a scenario comes from, and where our model goes beyond that. */
-export function Sources({ scenario: { sources, model } }: { scenario: Pick<Scenario, 'sources' | 'model'> }) {
+/** Lists a scenario's sources, and how its model differs from them. */
+export function ScenarioSources({ scenario: { sources, model } }: { scenario: Pick<Scenario, 'sources' | 'model'> }) {
   return (
     <>
       <ul className="text-14">
         {sources.map(({ title, author, year, url }) => (
           <li key={title}>
             <cite className="not-italic">
-              {isOfTheWeb(url) ? (
-                <SourceLink url={url} by={`${author}, ${year}`}>
+              {isHttpUrl(url) ? (
+                <SourceLink url={url} attribution={`${author}, ${year}`}>
                   {title}
                 </SourceLink>
               ) : (
@@ -33,31 +33,31 @@ export function Sources({ scenario: { sources, model } }: { scenario: Pick<Scena
   )
 }
 
-/** A scenario may come from anywhere, and an address may be a program. */
-const isOfTheWeb = (url: string | undefined): url is string => /^https?:\/\//i.test(url ?? '')
+/** Scenarios are untrusted input, and a URL such as `javascript:` can run code. */
+const isHttpUrl = (url: string | undefined): url is string => /^https?:\/\//i.test(url ?? '')
 
 interface SourceLinkProps {
   readonly url: string
-  /** Whose it is, on a line of its own. */
-  readonly by?: string
+  /** The author and year, shown on a separate line. */
+  readonly attribution?: string
   readonly children: ReactNode
 }
 
-/** Leads out of the page, into a window of its own. Whatever it is called, it says whose site it leads to. */
-export function SourceLink({ url, by, children }: SourceLinkProps) {
+/** An external link that opens in a new tab. Always shows the host, because the link text is untrusted. */
+export function SourceLink({ url, attribution, children }: SourceLinkProps) {
   return (
     <>
       <a
-        className={`underline underline-offset-4 ${by === undefined ? '' : 'inline-block py-3'}`}
+        className={`underline underline-offset-4 ${attribution === undefined ? '' : 'inline-block py-3'}`}
         href={url}
         target="_blank"
         rel="noopener noreferrer"
       >
         {children}
       </a>{' '}
-      <span className={`text-muted wrap-anywhere ${by === undefined ? '' : '-mt-2 block pb-1'}`}>
+      <span className={`text-muted wrap-anywhere ${attribution === undefined ? '' : '-mt-2 block pb-1'}`}>
         <LinkHost url={url} />
-        {by !== undefined && ` · ${by}`}
+        {attribution !== undefined && ` · ${attribution}`}
       </span>
     </>
   )

@@ -1,33 +1,33 @@
 import { describe, expect, test } from 'vitest'
 import { scenarioCards } from '../../../content/scenario-cards.ts'
-import { partsOf, termOf } from './terms.ts'
+import { splitAtGlossaryTerms, findGlossaryTerm } from './find-terms.ts'
 
-const termsIn = (text: string) => partsOf(text).flatMap(({ term }) => term ?? [])
+const termsIn = (text: string) => splitAtGlossaryTerms(text).flatMap(({ term }) => term ?? [])
 
-describe('terms in a sentence', () => {
-  test('are found in any form, each once, and nothing of the sentence is lost', () => {
+describe('splitAtGlossaryTerms', () => {
+  test('finds each term once, in any case or with a plural -s, and preserves the text', () => {
     const text = 'Majorities? A majority, two leases; the Lease ends. Commit index 3.'
     expect(termsIn(text)).toEqual(['majority', 'lease', 'commit index'])
     expect(
-      partsOf(text)
+      splitAtGlossaryTerms(text)
         .map((part) => part.text)
         .join(''),
     ).toBe(text)
   })
 
-  test('are whole words', () => {
+  test('matches only whole words', () => {
     expect(termsIn('He logged in and terminated a blockhouse.')).toEqual([])
   })
 })
 
 test.each([...scenarioCards.values()].map(({ id, terms = [] }) => [id, terms] as const))(
-  'each term that %s lists has an entry',
+  'every term listed by %s has a glossary entry',
   (_id, terms) => {
-    expect(terms.filter((term) => termOf(term) === undefined)).toEqual([])
+    expect(terms.filter((term) => findGlossaryTerm(term) === undefined)).toEqual([])
   },
 )
 
-test('what has another name is explained by it, once', () => {
-  expect(termOf('2PC')).toBe('two-phase commit')
+test('an alias resolves to its term, and both count as one occurrence', () => {
+  expect(findGlossaryTerm('2PC')).toBe('two-phase commit')
   expect(termsIn('Serializable? Serializability is dear.')).toEqual(['serializability'])
 })

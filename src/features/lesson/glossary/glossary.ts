@@ -1,6 +1,6 @@
 import { defineStrings } from '../../../lib/i18n.ts'
 
-/** The glossary: each term as it is written in sentences, and what it means in a few words. */
+/** The glossary: each term, spelled as it appears in a sentence, with a short definition. */
 export const strings = defineStrings('terms', {
   ACID: 'what transactions promise: atomicity, consistency, isolation, durability',
   acknowledged: 'the client was told OK',
@@ -203,10 +203,10 @@ export const strings = defineStrings('terms', {
   'write-back': 'a reader brings the newest value to other servers before it answers',
 })
 
-export type Term = keyof typeof strings
+export type GlossaryTerm = keyof typeof strings
 
-/** What means the same, by the term that explains it. */
-export const otherNames: Readonly<Record<string, Term>> = {
+/** Maps synonyms and abbreviations to their glossary term. */
+export const termAliases: Readonly<Record<string, GlossaryTerm>> = {
   '2PC': 'two-phase commit',
   '2PL': 'two-phase locking',
   'annual failure rate': 'AFR',

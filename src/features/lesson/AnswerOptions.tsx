@@ -3,48 +3,48 @@ import { formatTime } from '../../view-model/scene/display-names.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
 import { GlossaryText } from './glossary/GlossaryText.tsx'
-import { partsOf } from './glossary/terms.ts'
+import { splitAtGlossaryTerms } from './glossary/find-terms.ts'
 import { strings } from './strings.ts'
 import './lesson.css'
 
-interface AnswersProps {
+interface AnswerOptionsProps {
   readonly options: readonly string[]
   readonly onAnswer: (answer: StopAnswer) => unknown
 }
 
-/** Predict, then observe: what can be answered to the question that stands under the stage. */
-export function Answers({ options, onAnswer }: AnswersProps) {
+/** The answer buttons for the prediction question shown below the stage. */
+export function AnswerOptions({ options, onAnswer }: AnswerOptionsProps) {
   const player = usePlayer()
   const { at } = usePlayerState()
   return (
     <section aria-label={strings.answers()} className="page-timeline answers">
       <ol className="answers-list">
-        {options.map((say, place) => (
-          <li key={say}>
-            <button type="button" className="answer" onClick={() => onAnswer(place)}>
-              {say}
+        {options.map((option, index) => (
+          <li key={option}>
+            <button type="button" className="answer" onClick={() => onAnswer(index)}>
+              {option}
             </button>
           </li>
         ))}
       </ol>
       <p className="answers-foot">
         <span className="answers-when">{strings.stopped({ time: formatTime(at, player.run().plan) })}</span>
-        <Terms of={options} />
+        <Terms options={options} />
         <Button variant="link" onClick={() => onAnswer('skip')}>
-          {strings.justShowMe()}
+          {strings.skipQuestion()}
         </Button>
       </p>
     </section>
   )
 }
 
-/** A button has no room for them: what the answers speak of is explained below. */
-function Terms({ of: options }: { of: readonly string[] }) {
-  const terms = partsOf(options.join('. ')).flatMap(({ text, term }) => (term ? [text.toLowerCase()] : []))
+/** Lists the glossary terms used in the options below them, because the buttons have no room for tooltips. */
+function Terms({ options }: { options: readonly string[] }) {
+  const terms = splitAtGlossaryTerms(options.join('. ')).flatMap(({ text, term }) => (term ? [text.toLowerCase()] : []))
   return (
     terms.length > 0 && (
       <span className="answers-terms">
-        <GlossaryText text={strings.whatIs({ terms: terms.join(', ') })} />
+        <GlossaryText text={strings.termsExplained({ terms: terms.join(', ') })} />
       </span>
     )
   )

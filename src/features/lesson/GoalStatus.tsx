@@ -1,0 +1,173 @@
+import { useEffect } from 'react'
+import { translate } from '../../lib/i18n.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { Section } from '../../ui/components/Section.tsx'
+import { recordProgress } from './progress/store.ts'
+import { useUi } from '../../ui/state/ui-store.ts'
+import { usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { showSolution, getAttemptStatus, startAttempt, type AttemptStatus } from './goal-attempt.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { findAuthoredAndEdited, switchToRun } from './counterfactual/authored-run.ts'
+import { updateLessonState, useIsInExercise, useIsGoalOpen } from './store.ts'
+import { getParFaultCount, describeParFaultCount, describeGoalReached } from './goal-par.ts'
+import { getGoalTask, type GoalTask } from './goal-task.ts'
+import { strings } from './strings.ts'
+import { isFaultKind } from '../../core/engine/interventions.ts'
+import { getMaxSettings } from '../../core/checkers/goal.ts'
+import type { GoalSpec } from '../../core/engine/scenario.ts'
+import { CaptionBox } from './caption/CaptionBox.tsx'
+
+/** Returns the translated goal, or `undefined` if the goal is not open. */
+export function useGoalText(): string | undefined {
+  const task = getGoalTask(useWorkspace())
+  const isGoalOpen = useIsGoalOpen()
+  return isGoalOpen && task ? translate(task.say) : undefined
+}
+
+/** A one-line status of the attempt, shown beside the caption. `GoalSection` shows the goal itself. */
+export function GoalStatus() {
+  return useGoalText() === undefined ? null : <GoalControls />
+}
+
+/** The inspector section with the full goal and the status of the attempt. */
+export function GoalSection() {
+  const workspace = useWorkspace()
+  const goal = useGoalText()
+  const statusText = usePlayerSelector(() => describeStatus(getAttemptStatus(workspace), getGoalTask(workspace)))
+  return (
+    goal && (
+      <Section title={strings.yourTurn()}>
+        <p className="font-semibold">{goal}</p>
+        <p className="mt-1 text-muted">{statusText}</p>
+      </Section>
+    )
+  )
+}
+
+const hasReached = (status: AttemptStatus): boolean => status.kind === 'attempt' && status.state === 'reached'
+
+/** Switches to the student's edited run, if there is one, and opens the submission form. */
+function openSubmitForm(workspace: Workspace): void {
+  const { edited } = findAuthoredAndEdited(workspace)
+  if (edited !== undefined && edited !== workspace.player.getState().shown) switchToRun(workspace.player, edited)
+  useUi.getState().openDrawer('handIn')
+}
+
+function GoalControls() {
+  const workspace = useWorkspace()
+  const { origin, isPreset } = workspace
+  const task = getGoalTask(workspace)
+  const { hint, solution, isExercise = false } = task ?? {}
+  const { narration } = usePlayerState()
+  const status = usePlayerSelector(() => getAttemptStatus(workspace))
+  const isReached = hasReached(status)
+  useEffect(() => {
+    if (isReached && isPreset && !isExercise) recordProgress(origin.id, { reached: true })
+  }, [isReached, isPreset, isExercise, origin.id])
+  const isSolution = status.kind === 'solution'
+  const isInExercise = useIsInExercise()
+  return (
+    <section aria-label={strings.goal()} className="goal">
+      <output data-reached={isReached || undefined}>{describeStatus(status, task)}</output>
+      {isExercise && (
+        <Button variant="link" className="goal-act font-semibold" onClick={() => openSubmitForm(workspace)}>
+          {strings.handIn()}
+        </Button>
+      )}
+      {hint && !isReached && !isSolution && (
+        <Button variant="link" className="goal-act" onClick={() => updateLessonState(workspace, { isHintOpen: true })}>
+          {strings.hint()}
+        </Button>
+      )}
+      {status.kind !== 'attempt' && (
+        <Button variant="link" className="goal-act" onClick={() => startAttempt(workspace)}>
+          {strings.begin()}
+        </Button>
+      )}
+      {solution && !isReached && !isSolution && (
+        <Button variant="link" className="goal-act" onClick={() => showSolution(workspace)}>
+          {strings.giveUp()}
+        </Button>
+      )}
+      {narration === 'none' && (
+        <Button
+          variant="link"
+          className="goal-act"
+          onClick={() => {
+            updateLessonState(workspace, { wantsNarration: true })
+            workspace.player.seekToStart()
+          }}
+        >
+          {strings.startNarration()}
+        </Button>
+      )}
+      {(isReached || isSolution) && !isInExercise && (
+        <Button variant="link" className="goal-act" onClick={() => updateLessonState(workspace, { isGoalOpen: false })}>
+          {strings.closeGoal()}
+        </Button>
+      )}
+    </section>
+  )
+}
+
+/** Describes the attempt's result or, while it is undecided, the changes made and allowed. */
+function describeStatus(status: AttemptStatus, task: GoalTask | undefined): string {
+  if (status.kind === 'solution') return strings.isSolution()
+  if (status.kind === 'none') return ''
+  const { state, reason, isUntouched } = status
+  const par = task && getParFaultCount(task)
+  if (state === 'reached') return describeGoalReached(status.changeCount.faults, par)
+  if (state === 'tooMuch') return strings.notAllowed({ why: reason })
+  if (state === 'open' || isUntouched) return describeChanges(status, task?.reached, par)
+  return strings.missed({ why: reason })
+}
+
+function describeChanges(
+  status: Extract<AttemptStatus, { kind: 'attempt' }>,
+  goal: GoalSpec | undefined,
+  par: number | undefined,
+): string {
+  const { faults, settings } = status.changeCount
+  const { faultsMax, may } = goal ?? {}
+  const settingsMax = goal ? getMaxSettings(goal) : 0
+  const { move = [], alter = [], change = [] } = may ?? {}
+  const isMovable = !may || [...move, ...alter, ...change].some(isFaultKind)
+  const added =
+    faultsMax === undefined
+      ? strings.faultsAdded({ count: faults })
+      : faultsMax === 0 && faults === 0
+        ? strings[isMovable ? 'onlyMoved' : 'noFaults']()
+        : strings.faultsOfMax({ count: faults, max: faultsMax })
+  const isHolding = faults === 0 && goal?.faultKinds?.join() === 'hold'
+  return [
+    added,
+    par !== undefined && faultsMax !== 0 && describeParFaultCount(par),
+    isHolding && strings.holdHint(),
+    (settingsMax > 0 || settings > 0) && strings.settingsOfMax({ count: settings, max: settingsMax }),
+    settingsMax > 0 && settings === 0 && strings.settingsHint(),
+  ]
+    .filter((part) => part !== false)
+    .join(' ')
+}
+
+/** Shows the goal's hint in place of the caption until it is dismissed. */
+export function GoalHint() {
+  const workspace = useWorkspace()
+  const isReached = usePlayerSelector(() => hasReached(getAttemptStatus(workspace)))
+  // Close the hint, or it would hide the message that the goal is reached.
+  useEffect(() => {
+    if (isReached) updateLessonState(workspace, { isHintOpen: false })
+  }, [isReached, workspace])
+  return (
+    <CaptionBox
+      tone="plain"
+      heading={strings.hint()}
+      text={translate(getGoalTask(workspace)?.hint ?? '')}
+      action={
+        <Button variant="outline" onClick={() => updateLessonState(workspace, { isHintOpen: false })}>
+          {strings.goBack()}
+        </Button>
+      }
+    />
+  )
+}

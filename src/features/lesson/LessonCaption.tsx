@@ -1,0 +1,133 @@
+import type { PlayerStatus } from '../../runtime/player/player.ts'
+import type { ShownStop } from '../../runtime/player/session.ts'
+import { isStopOutdated } from '../../runtime/player/stops.ts'
+import { Caption } from './caption/Caption.tsx'
+import { useScrollToCaption, CaptionBox } from './caption/CaptionBox.tsx'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../ui/state/usePlayer.ts'
+import { translate } from '../../lib/i18n.ts'
+import { useSideQuestion } from './side-question.ts'
+import { isAtLessonEnd } from './lesson-end.ts'
+import { strings } from './strings.ts'
+import { getQuestionOutcome, toAnswerParam, buildAnswerCallout, useCallout, findStopEvent } from './question-outcome.ts'
+import { GlossaryText } from './glossary/GlossaryText.tsx'
+import { GoalStatus } from './GoalStatus.tsx'
+import { Button } from '../../ui/components/Button.tsx'
+
+interface LessonCaptionProps {
+  /** The current stop; `undefined` at the end of the run or for a side question. */
+  readonly stop: ShownStop | undefined
+  readonly status: PlayerStatus
+}
+
+/** Replaces the caption with a stop's question, answer feedback or text, or with the principle at the end. */
+export function LessonCaption({ stop, status }: LessonCaptionProps) {
+  useScrollToCaption(status === 'asking' ? stop : undefined)
+  const state = usePlayerState()
+  const sideQuestion = useSideQuestion()
+  const player = usePlayer()
+  const heading = stop && isStopOutdated(player.run().plan, stop) ? strings.outdatedStop() : undefined
+  if (stop && stop.stop.ask === undefined) return <Explanation stop={stop} heading={heading} />
+  if (sideQuestion) return <Question {...sideQuestion} />
+  if (stop && status === 'asking') {
+    const { say, ask = '' } = stop.stop
+    return (
+      <Question question={translate(ask)} subtitle={state.narration !== 'half' && translate(say)} heading={heading} />
+    )
+  }
+  if (stop?.stop.options && status === 'paused' && state.at === stop.at)
+    return <AnswerFeedback stop={stop} heading={heading} />
+  return status === 'ended' && isAtLessonEnd(state) ? <Principle /> : <Caption />
+}
+
+/** Shows a stop that has no question. If it resolves an earlier question, also shows the learner's answer. */
+function Explanation({ stop: shown, heading }: { stop: ShownStop; heading: string | undefined }) {
+  const { stop, question } = shown
+  const player = usePlayer()
+  const callout = usePlayerSelector(
+    () =>
+      question && buildAnswerCallout(player, question, findStopEvent(player.run(), shown, player.getState().moment)),
+  )
+  useCallout(callout)
+  const chosen = question && getQuestionOutcome(question).chosen
+  return (
+    <CaptionBox tone="plain" heading={heading} text={translate(stop.say)} action={<ContinueButton />}>
+      {chosen && (
+        <p className="said-why">{strings[chosen.right ? 'youSaidRight' : 'youSaid'](toAnswerParam(chosen))}</p>
+      )}
+    </CaptionBox>
+  )
+}
+
+interface QuestionProps {
+  readonly question: string
+  readonly subtitle: string | false
+  /** A warning that the question predates an edit of the run. */
+  readonly heading?: string | undefined
+}
+
+/** Shows a prediction question without blocking the page. `AnswerOptions` replaces the timeline meanwhile. */
+function Question({ question, subtitle, heading }: QuestionProps) {
+  return (
+    <CaptionBox label={strings.question()} tone="plain" heading={heading} text={question}>
+      {subtitle && (
+        <p className="said-why">
+          <GlossaryText text={subtitle} />
+        </p>
+      )}
+    </CaptionBox>
+  )
+}
+
+/** Shows whether the answer was right, and why. Playback stays paused until the learner continues. */
+function AnswerFeedback({ stop, heading }: { stop: ShownStop; heading: string | undefined }) {
+  const { chosen, correct } = getQuestionOutcome(stop)
+  const { because } = stop.stop
+  return (
+    <CaptionBox
+      tone="plain"
+      heading={heading}
+      text={correct ? strings[chosen && !chosen.right ? 'wrong' : 'right'](toAnswerParam(correct)) : strings.noAnswer()}
+      action={<ContinueButton />}
+    >
+      {!correct && chosen && <p className="said-why">{strings.youSaid(toAnswerParam(chosen))}</p>}
+      {because && (
+        <p className="said-why">
+          <GlossaryText text={translate(because)} />
+        </p>
+      )}
+    </CaptionBox>
+  )
+}
+
+/** Shows the lesson's principle and its textbook name at the end of the run. */
+function Principle() {
+  const { principle = '', textbook } = usePlayer().run().plan.scenario.lesson ?? {}
+  const heading = textbook === undefined ? strings.rule() : strings.ruleWithName({ name: translate(textbook) })
+  const [before, name = '', after] = heading.split('*')
+  return (
+    <CaptionBox
+      tone="plain"
+      heading={
+        <>
+          {before}
+          <strong>
+            <GlossaryText text={name} />
+          </strong>
+          {after}
+        </>
+      }
+      text={translate(principle)}
+    >
+      <GoalStatus />
+    </CaptionBox>
+  )
+}
+
+function ContinueButton() {
+  const player = usePlayer()
+  return (
+    <Button variant="filled" className="go-on rounded-pill" onClick={() => player.continueFromStop()}>
+      {strings.continueLabel()}
+    </Button>
+  )
+}

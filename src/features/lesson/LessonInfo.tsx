@@ -1,0 +1,71 @@
+import { translate } from '../../lib/i18n.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { RadioGroup } from '../../ui/components/Select.tsx'
+import { Section } from '../../ui/components/Section.tsx'
+import { useWorkspace } from '../../ui/state/usePlayer.ts'
+import { startAttempt } from './goal-attempt.ts'
+import { EssayLink } from './EssayLink.tsx'
+import { ScenarioSources } from './ScenarioSources.tsx'
+import { getGoalTask } from './goal-task.ts'
+import { strings } from './strings.ts'
+import { setNarrationPreference, useProgress } from './progress/store.ts'
+
+/** Shows a lesson's goal, principle, essay link, narration setting and sources. */
+export function LessonInfo() {
+  const workspace = useWorkspace()
+  const { origin, isPreset } = workspace
+  const { lesson } = origin
+  const task = getGoalTask(workspace)
+  return (
+    <>
+      {(task ?? lesson?.goal) !== undefined && (
+        <Section title={strings.yourTurn()}>
+          <p>{translate(task?.say ?? lesson?.goal ?? '')}</p>
+          {task && (
+            <Button variant="outline" className="mt-2 text-14" onClick={() => startAttempt(workspace)}>
+              {strings.begin()}
+            </Button>
+          )}
+          {task?.hint !== undefined && <Details title={strings.hint()}>{translate(task.hint)}</Details>}
+          {lesson && <Details title={strings.principle()}>{translate(lesson.principle)}</Details>}
+        </Section>
+      )}
+      <EssayLink chapter={origin.chapter} />
+      {isPreset && <NarrationSetting />}
+      <Section title={strings.sources()}>
+        <ScenarioSources scenario={origin} />
+      </Section>
+    </>
+  )
+}
+
+function Details({ title, children }: { title: string; children: string }) {
+  return (
+    <details className="text-14">
+      <summary className="flex min-h-11 cursor-pointer items-center underline underline-offset-4">{title}</summary>
+      <p className="pb-2">{children}</p>
+    </details>
+  )
+}
+
+const choices = [
+  { id: 'fading', title: strings.narrationFading },
+  { id: 'full', title: strings.narrationFull },
+  { id: 'half', title: strings.narrationHalf },
+  { id: 'none', title: strings.narrationNone },
+] as const
+
+function NarrationSetting() {
+  const preference = useProgress((progress) => progress.telling)
+  return (
+    <Section title={strings.narration()}>
+      <RadioGroup
+        label={strings.narration()}
+        options={choices.map(({ id, title }) => ({ id, title: title() }))}
+        value={preference}
+        onChange={setNarrationPreference}
+        className="flex-col"
+      />
+    </Section>
+  )
+}

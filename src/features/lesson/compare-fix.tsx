@@ -1,0 +1,61 @@
+import { use } from 'react'
+import type { RunEntry } from '../../runtime/player/run-list.ts'
+import { translate } from '../../lib/i18n.ts'
+import { isFixedVersion, getFixedRun, compareWithVariant } from '../../ui/state/variant-runs.ts'
+import { OpenerContext, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { showLogs, useLogs } from '../log-view/show.ts'
+import { strings as logStrings } from '../log-view/strings.ts'
+import { strings as transportStrings } from '../../ui/timeline/transport/strings.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { strings } from './strings.ts'
+
+interface Fix {
+  readonly title: string
+  /** Shows the fixed run beside the current one. `undefined` in an embed, which has no room for two runs. */
+  readonly show: (() => void) | undefined
+}
+
+/** Returns the fix for the current run, or `undefined` if there is none or a comparison is already open. */
+export function useScenarioFix(): Fix | undefined {
+  const workspace = useWorkspace()
+  const { beside } = usePlayerState()
+  const isFullApp = use(OpenerContext) !== null
+  const run = workspace.player.run()
+  const logOrder = useLogs()
+  // For logs sorted by wall clock, the fix is to sort them in causal order.
+  if (workspace.origin.logs && logOrder !== null && logOrder !== 'cause') {
+    return { title: logStrings.byCause(), show: () => showLogs(workspace.player, 'cause') }
+  }
+  const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
+  if (!fix || beside || !getFixedRun(run, workspace)) return undefined
+  return { title: translate(fix.title), show: isFullApp ? () => showFix(workspace) : undefined }
+}
+
+function showFix(workspace: Workspace): void {
+  const index = findFixRunIndex(workspace)
+  if (index >= 0) workspace.player.compare(index)
+  else addFixRun(workspace)
+}
+
+/** Returns the index of the fixed version of the current run, or -1 if it has not been added. */
+export function findFixRunIndex({ player, origin, isPreset }: Workspace): number {
+  const run = player.run()
+  const isFix = (entry: RunEntry) => !entry.isHidden && isFixedVersion(run, entry.run, { origin, isPreset })
+  return player.getState().runs.findIndex(isFix)
+}
+
+export function addFixRun(workspace: Workspace): void {
+  const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
+  if (fix) compareWithVariant(workspace, fix, transportStrings.withFix())
+}
+
+export function ShowFixButton() {
+  const fix = useScenarioFix()
+  if (!fix?.show) return null
+  return (
+    <Button variant="filled" className="rounded-pill" title={fix.title} onClick={fix.show}>
+      {strings.seeTheFix()}
+    </Button>
+  )
+}

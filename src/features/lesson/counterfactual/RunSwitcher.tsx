@@ -1,0 +1,52 @@
+import { getUserEdits } from '../../../core/engine/user-edits.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { useUi } from '../../../ui/state/ui-store.ts'
+import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { hasFixApplied } from '../../../ui/state/variant-runs.ts'
+import { findAuthoredAndEdited, switchToRun, showAuthoredRun } from './authored-run.ts'
+import { strings } from './strings.ts'
+
+const openRuns = () => useUi.getState().openDrawer('runs')
+
+/** Toggles between the authored and the edited run at the same time. Clicking the active one lists all runs. */
+export function RunSwitcher() {
+  const workspace = useWorkspace()
+  const { player } = workspace
+  const { runs, shown, beside } = usePlayerState()
+  const { authored, edited } = findAuthoredAndEdited(workspace)
+  const isAuthored = authored === shown
+  const run = runs[edited ?? -1]?.run
+  if (edited === undefined || !run || beside) return null
+  const edits = getUserEdits(run.plan)
+  const editedLabel =
+    edits.length === 0 && hasFixApplied(run, workspace)
+      ? strings.fix
+      : edits.length > 0 && edits.every(({ intervention }) => workspace.sharedScript?.includes(intervention))
+        ? strings.sharedRun
+        : strings.editedRun
+  return (
+    <fieldset className="flex shrink-0 items-center rounded-card border border-line">
+      <legend className="sr-only">{strings.whichRun()}</legend>
+      <Button
+        variant={isAuthored ? 'filled' : 'quiet'}
+        className="text-14"
+        aria-pressed={isAuthored}
+        onClick={() => (isAuthored ? openRuns() : showAuthoredRun(workspace))}
+      >
+        {strings.authoredRun()}
+      </Button>
+      <Button
+        variant={isAuthored ? 'quiet' : 'filled'}
+        className="text-14"
+        aria-pressed={!isAuthored}
+        onClick={() => (isAuthored ? switchToRun(player, edited) : openRuns())}
+      >
+        {editedLabel()}
+      </Button>
+      <Button variant="bare" aria-label={strings.allRuns()} onClick={openRuns}>
+        <Icon name="chevron" size={16} />
+      </Button>
+    </fieldset>
+  )
+}

@@ -1,0 +1,80 @@
+import { getUserEdits, isAuthoredRun } from '../../../core/engine/user-edits.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import type { RunEntry } from '../../../runtime/player/run-list.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import type { Run } from '../../../runtime/run.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { hasFixApplied } from '../../../ui/state/variant-runs.ts'
+import { strings } from './strings.ts'
+
+/** Returns true for a run with no user edits and no fix applied. */
+const isAuthoredEntry = ({ run }: RunEntry, workspace: Workspace): boolean =>
+  isAuthoredRun(run.plan) && !hasFixApplied(run, workspace)
+
+/** Returns a key for the authored scenario that a run derives from. A fix uses the key of its parent run. */
+function getAuthoredKey(entry: RunEntry, workspace: Workspace): string {
+  const { runs } = workspace.player.getState()
+  const parent = hasFixApplied(entry.run, workspace) ? runs.find(({ id }) => id === entry.parent) : undefined
+  return parent ? getAuthoredKey(parent, workspace) : JSON.stringify(entry.run.plan.authored)
+}
+
+interface RunIndexes {
+  /** The index of the authored run, or `undefined` if it is missing or pruned. */
+  readonly authored: number | undefined
+  readonly edited: number | undefined
+}
+
+/** Finds the authored and the edited run of the displayed scenario. Prefers the displayed run, then the latest. */
+export function findAuthoredAndEdited(workspace: Workspace): RunIndexes {
+  const { runs, shown } = workspace.player.getState()
+  const current = runs[shown]
+  if (!current) return { authored: undefined, edited: undefined }
+  const findIndex = (matches: (entry: RunEntry) => boolean): number | undefined => {
+    if (matches(current)) return shown
+    const key = getAuthoredKey(current, workspace)
+    const index = runs.findLastIndex(
+      (entry) => !entry.isHidden && matches(entry) && getAuthoredKey(entry, workspace) === key,
+    )
+    return index < 0 ? undefined : index
+  }
+  return {
+    authored: findIndex((entry) => isAuthoredEntry(entry, workspace)),
+    edited: findIndex((entry) => !isAuthoredEntry(entry, workspace)),
+  }
+}
+
+/** Switches to the authored run at the current time, creating that run if needed. */
+export function showAuthoredRun(workspace: Workspace): void {
+  const { player } = workspace
+  const { authored } = findAuthoredAndEdited(workspace)
+  if (authored !== undefined) switchToRun(player, authored)
+  else
+    addAuthoredRun(
+      player,
+      hasFixApplied(player.run(), workspace) ? player.run().derive(workspace.origin) : deriveAuthoredRun(player.run()),
+    )
+}
+
+/** Derives the run without user edits, but keeps the current stops, which may have been edited. */
+export const deriveAuthoredRun = (run: Run): Run =>
+  run.derive({ ...run.plan.authored, stops: run.plan.scenario.stops ?? [] }, run.plan.authored)
+
+export const addAuthoredRun = (player: Player, run: Run): void => player.addRun(run, { title: strings.authoredRun() })
+
+/** Switches to the authored run and resumes playback at the time of the first user edit. */
+export function resumeAuthoredRun(workspace: Workspace): void {
+  const { player } = workspace
+  const [first] = getUserEdits(player.run().plan)
+  showAuthoredRun(workspace)
+  if (!first) return
+  player.seek(msToMicros(first.intervention.atMs))
+  // Playing now would skip the pending question.
+  if (player.getState().status !== 'asking') player.play()
+}
+
+export function switchToRun(player: Player, index: number): void {
+  const { at } = player.getState()
+  player.show(index)
+  // Seeking stops early at an unanswered question.
+  player.seek(at)
+}

@@ -1,0 +1,71 @@
+import { create } from 'zustand'
+import { getRunStatus } from '../../../view-model/narration/run-status.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import type { Run } from '../../../runtime/run.ts'
+import type { StopAnswer } from '../../../runtime/player/session.ts'
+import type { Stop } from '../../../core/engine/scenario.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { getQuestionOutcome, toAnswerParam } from '../question-outcome.ts'
+import { getGuaranteeList } from '../../../ui/state/guarantee-status.ts'
+import { askSideQuestion } from '../side-question.ts'
+import { strings } from './strings.ts'
+
+/** The learner's prediction of the effect of their own edit. */
+interface Prediction {
+  readonly run: Run
+  /** The guarantee that is predicted to be violated; `null` if all are predicted to hold. */
+  readonly check: string | null
+  readonly answer: string
+}
+
+/** The current prediction. It applies only to its own run, so another edit invalidates it. */
+export const usePredictionStore = create<{ readonly prediction: Prediction | null }>()(() => ({ prediction: null }))
+
+/** Returns true while the run has not ended and none of its primary guarantees is violated. */
+export function canPredict(player: Player): boolean {
+  const { primary, hasEnded } = getGuaranteeList(player)
+  return !hasEnded && primary.length > 0 && primary.every(({ status }) => status !== 'broken')
+}
+
+/** Pauses playback to ask which guarantee will be violated, and resumes after the answer. */
+export function askForPrediction(player: Player): void {
+  const run = player.run()
+  const guarantees = getGuaranteeList(player).primary
+  const options = [strings.allHold(), ...guarantees.map(({ title }) => strings.violates({ promise: title }))]
+  player.pause()
+  askSideQuestion(player, {
+    question: strings.whatWillHappen(),
+    subtitle: strings.yourRun(),
+    options,
+    onAnswer(index) {
+      if (index !== 'skip') {
+        const check = guarantees[index - 1]?.check ?? null
+        usePredictionStore.setState({ prediction: { run, check, answer: options[index] ?? '' } })
+      }
+      player.play()
+      return ''
+    },
+  })
+}
+
+/** Describes whether the prediction was right. Returns `''` until a violation or the end of the run decides it. */
+export function describePrediction({ run, check, answer }: Prediction, player: Player): string {
+  if (run !== player.run()) return ''
+  const { at, moment } = player.getState()
+  const { violated, undecided } = getRunStatus(run, moment)
+  const isPredicted = (verdict: { readonly check: string }) => check === null || verdict.check === check
+  if (violated.some(isPredicted)) return strings[check === null ? 'cameOtherwise' : 'cameSo']({ answer })
+  if (at < run.plan.endsAt) return ''
+  if (undecided.some(isPredicted)) return strings.predictionUndecided({ answer })
+  return strings[check === null ? 'cameSo' : 'cameOtherwise']({ answer })
+}
+
+/** Describes whether an answer to an authored question was right. Quotes the question, which is no longer shown. */
+export function describeStopAnswer(stop: Stop, answer: StopAnswer): string {
+  const { chosen, correct } = getQuestionOutcome({ stop, answer })
+  if (!chosen || !correct) return ''
+  return strings[chosen.right ? 'guessedRight' : 'guessedWrong']({
+    ask: translate(stop.ask ?? ''),
+    ...toAnswerParam(correct),
+  })
+}

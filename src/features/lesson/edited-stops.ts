@@ -1,0 +1,18 @@
+import type { Scenario, Stop } from '../../core/engine/scenario.ts'
+import type { RunEntry } from '../../runtime/player/run-list.ts'
+import { getStopKey } from '../../runtime/player/stops.ts'
+
+/** Returns true if the run's stops differ in text or timing from those of the scenario it was derived from. */
+export function hasEditedStops({ run, variant, source }: RunEntry, origin: Scenario): boolean {
+  return serializeStops(run.plan.scenario.stops) !== serializeStops(getVariantStops(source?.origin ?? origin, variant))
+}
+
+const serializeStops = (stops: readonly Stop[] = []): string =>
+  JSON.stringify(stops.map((stop) => [getStopKey(stop), stop.when]))
+
+/** Returns the stops of `variant`. A variant does not inherit the base scenario's stops. */
+function getVariantStops({ stops, variants = [] }: Scenario, variant: string | undefined): Scenario['stops'] {
+  if (variant === undefined) return stops
+  const { patch = {} } = variants.find(({ id }) => id === variant) ?? {}
+  return (patch['stops'] ?? undefined) as Scenario['stops']
+}

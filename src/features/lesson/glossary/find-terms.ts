@@ -1,0 +1,36 @@
+import { termAliases, strings, type GlossaryTerm } from './glossary.ts'
+
+const byName = new Map<string, GlossaryTerm>([
+  ...(Object.keys(strings) as GlossaryTerm[]).map((term) => [term.toLowerCase(), term] as const),
+  ...Object.entries(termAliases).map(([name, term]) => [name.toLowerCase(), term] as const),
+])
+
+/** Looks up a glossary term by its name or an alias, ignoring case. */
+export const findGlossaryTerm = (name: string): GlossaryTerm | undefined => byName.get(name.trim().toLowerCase())
+
+/** Returns the glossary term for `name` and all its aliases, or `[name]` if it is not in the glossary. */
+export const getTermSynonyms = (name: string): readonly string[] => {
+  const term = findGlossaryTerm(name)
+  return term ? [term, ...Object.keys(termAliases).filter((alias) => termAliases[alias] === term)] : [name]
+}
+
+/** The term names as regex alternatives, longest first so that `commit index` wins over `commit`. */
+const alternatives = [...byName.keys()].toSorted((a, b) => b.length - a.length).join('|')
+const termPattern = new RegExp(`(?<![\\w-])(${alternatives})(?=(?:e?s)?(?![\\w-]))`, 'gi')
+
+interface TextPart {
+  readonly text: string
+  readonly term?: GlossaryTerm | undefined
+}
+
+/** Splits `text` at glossary terms and tags the first occurrence of each term. */
+export function splitAtGlossaryTerms(text: string): readonly TextPart[] {
+  const seen = new Set<GlossaryTerm>()
+  // `split` puts the captured terms at the odd indexes.
+  return text.split(termPattern).map((part, index): TextPart => {
+    const term = index % 2 === 1 ? findGlossaryTerm(part) : undefined
+    if (!term || seen.has(term)) return { text: part }
+    seen.add(term)
+    return { text: part, term }
+  })
+}

@@ -1,0 +1,137 @@
+import type { Scenario } from '../../core/engine/scenario.ts'
+import {
+  findChangedLockedFields,
+  evaluateAttempt,
+  type AttemptResult,
+  type UnmetRequirement,
+} from '../../runtime/exercise-grading/attempt.ts'
+import type { RunEntry } from '../../runtime/player/run-list.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { strings as runStrings } from './counterfactual/strings.ts'
+import { updateLessonState } from './store.ts'
+import { getGoalTask, type GoalTask } from './goal-task.ts'
+import { strings } from './strings.ts'
+import { isFaultKind } from '../../core/engine/interventions.ts'
+import { fillTemplate, translate } from '../../lib/i18n.ts'
+import { getFaultNames } from './fault-names.ts'
+import { getMetricLabel, formatNumber } from '../../view-model/narration/format-metrics.ts'
+
+export type AttemptStatus =
+  /** The displayed run is not an attempt at the goal, e.g. it uses another variant or seed. */
+  | { readonly kind: 'none' }
+  | { readonly kind: 'solution' }
+  | {
+      readonly kind: 'attempt'
+      readonly changeCount: AttemptResult['changeCount']
+      readonly state: AttemptResult['state']
+      /** The message that explains why the goal is not reached. */
+      readonly reason: string
+      readonly isUntouched: boolean
+    }
+
+export function getAttemptStatus(workspace: Workspace): AttemptStatus {
+  const { player, origin } = workspace
+  const { runs, shown, moment } = player.getState()
+  const entry = runs[shown]
+  const task = getGoalTask(workspace)
+  if (!entry || !task) return { kind: 'none' }
+  if (entry.kind === 'solution') return { kind: 'solution' }
+  if (!isAttempt(entry, origin, task)) return { kind: 'none' }
+  const { run } = entry
+  const result = evaluateAttempt(run, moment, task.authored, task.reached)
+  const { state, changeCount } = result
+  const isUntouched = serializeEditable(run.plan.scenario) === serializeEditable(task.authored)
+  return { kind: 'attempt', changeCount, state, reason: explainMissedGoal(result), isUntouched }
+}
+
+const serializeEditable = ({ script, knobs, rulesOff }: Scenario) => JSON.stringify([script, knobs, rulesOff])
+
+function isAttempt({ run, source, variant, kind, title }: RunEntry, origin: Scenario, task: GoalTask): boolean {
+  if (variant !== task.variant || (source?.origin ?? origin).id !== origin.id) return false
+  // The original run gets a title when it is added again beside the learner's run.
+  if (title !== undefined && title !== runStrings.authoredRun() && kind !== 'attempt') return false
+  return findChangedLockedFields(run.plan.scenario, task.authored).length === 0
+}
+
+/** Adds a run without stops for an attempt or the solution, and shows it from the start. */
+function openGoalRun(workspace: Workspace, kind: 'attempt' | 'solution', script: Scenario['script'] | undefined): void {
+  const task = getGoalTask(workspace)
+  if (!task) return
+  const { player, origin, isPreset } = workspace
+  const { authored, variant } = task
+  updateLessonState(workspace, { isGoalOpen: true })
+  player.compare(null)
+  player.seekToStart()
+  const run = player.run().derive({ ...authored, stops: [], script: [...(script ?? authored.script)] }, authored)
+  player.addRun(run, { kind, title: strings[kind](), source: { origin, isPreset, variant } })
+}
+
+export const startAttempt = (workspace: Workspace): void => openGoalRun(workspace, 'attempt', undefined)
+
+export function showSolution(workspace: Workspace): void {
+  openGoalRun(workspace, 'solution', getGoalTask(workspace)?.solution)
+  workspace.player.play()
+}
+
+/** Explains why a run misses its goal: the first disallowed change, or else the first unmet requirement. */
+export function explainMissedGoal({ excess, unmet }: Pick<AttemptResult, 'excess' | 'unmet'>): string {
+  const [firstExcess] = excess
+  const [firstUnmet] = unmet
+  return firstExcess ? describeExcess(firstExcess) : firstUnmet ? describeUnmet(firstUnmet) : ''
+}
+
+function describeExcess(excess: AttemptResult['excess'][number]): string {
+  const title = translate(excess.title ?? '')
+  switch (excess.is) {
+    case 'faults':
+      return strings.tooManyFaults({ added: strings.faultsAdded({ count: excess.count }), max: excess.max })
+    case 'settings':
+      return strings.tooManySettings({ count: excess.count, max: excess.max })
+    case 'kind':
+      return strings.faultNotAllowed({ fault: getFaultNames([excess.kind]).join('') })
+    case 'lessFaults':
+    case 'notApart':
+      return strings[excess.is]()
+    case 'meddling': {
+      if (!isFaultKind(excess.kind)) return strings.otherChangeNotAllowed()
+      const fault = getFaultNames([excess.kind]).join('')
+      if (excess.only === 'moved') return strings.onlyTimeMayChange({ fault })
+      return strings[excess.only ? 'onlyItsTarget' : 'storysFault']({ fault })
+    }
+    case 'asked':
+      return strings[excess.only ? 'onlyWhenAsked' : 'otherRequest']({ request: title || excess.op })
+    case 'set':
+      return strings.settingLocked({ setting: title || excess.name })
+  }
+}
+
+function describeUnmet(unmet: UnmetRequirement): string {
+  const title = translate(unmet.title ?? '')
+  if (unmet.is === 'atRisk') return strings.writesAtRisk()
+  if (unmet.whyUndecided !== undefined) return strings.undecided({ promise: title, why: unmet.whyUndecided })
+  if (unmet.is === 'broken') return strings.newViolation({ promise: title || unmet.check })
+  if (unmet.is === 'setting') {
+    // Drop the list of options in parentheses after the title.
+    const [setting = ''] = (title || unmet.name).split(' (')
+    if (typeof unmet.value !== 'boolean') return strings.mustBeSet({ setting, value: String(unmet.value) })
+    return strings[unmet.value ? 'mustBeOn' : 'mustBeOff']({ setting })
+  }
+  const { condition, actual } = unmet
+  const value = formatNumber(actual)
+  const hasNoValue = 'measure' in condition && actual === null
+  if (hasNoValue && condition.nothing !== undefined) return translate(condition.nothing)
+  if (hasNoValue && (condition.missed ?? '{came}').includes('{came}'))
+    return strings.notMeasured({
+      measure: getMetricLabel(condition.measure, [{ id: condition.measure, title: unmet.title }]),
+    })
+  if (condition.missed !== undefined) return fillTemplate(translate(condition.missed), { came: value })
+  if ('check' in condition) {
+    return strings[condition.holds ? 'mustHold' : 'mustBreak']({ promise: title || condition.check })
+  }
+  const { measure: id, min, max } = condition
+  const params = { measure: getMetricLabel(id, [{ id, title: unmet.title }]), value }
+  if (min === max) return strings.goalExactly({ ...params, wanted: min ?? 0 })
+  if (max === undefined) return strings.goalAtLeast({ ...params, wanted: min ?? 0 })
+  if (min === undefined) return strings.goalAtMost({ ...params, wanted: max })
+  return strings.goalBetween({ ...params, min, max })
+}

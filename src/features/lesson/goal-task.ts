@@ -1,0 +1,50 @@
+import { isAuthoredRun } from '../../core/engine/user-edits.ts'
+import { withoutCaptions } from '../../core/engine/parse-scenario.ts'
+import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
+import type { Player } from '../../runtime/player/player.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+
+/** A goal for the learner (its text `say` and its conditions `reached`) and the scenario it applies to. */
+export interface GoalTask {
+  readonly say: string
+  readonly reached: GoalSpec
+  /** The scenario without user edits. */
+  readonly authored: Scenario
+  readonly variant: string | undefined
+  readonly hint?: string | undefined
+  readonly solution?: Scenario['script'] | undefined
+  /** Whether a lecturer assigned the task and expects a submission. */
+  readonly isExercise: boolean
+}
+
+const exercises = new WeakMap<Player, GoalTask>()
+
+/** Assigns a lecturer's exercise to a workspace. The scenario and hint are taken from `source`. */
+export function setExercise(
+  { player }: Workspace,
+  { say, reached }: Pick<GoalTask, 'say' | 'reached'>,
+  source: Workspace,
+): void {
+  const { run, variant } = source.player.getState().runs[0] ?? {}
+  if (!run) return
+  const { scenario } = run.plan
+  // Captions and stops describe the authored run, so drop them from an edited run.
+  const authored = isAuthoredRun(run.plan) ? scenario : { ...withoutCaptions(scenario), stops: [] }
+  const { goal, hint } = source.origin.lesson ?? {}
+  exercises.set(player, {
+    say,
+    reached,
+    authored,
+    variant,
+    hint: goal === say ? hint : undefined,
+    isExercise: true,
+  })
+}
+
+/** Returns the lecturer's exercise if one is set, otherwise the scenario's own goal. */
+export function getGoalTask({ player, origin }: Workspace): GoalTask | undefined {
+  const { goal: say, reached, hint, solution } = origin.lesson ?? {}
+  const exercise = exercises.get(player)
+  if (exercise || say === undefined || !reached) return exercise
+  return { say, reached, authored: origin, variant: undefined, hint, solution, isExercise: false }
+}

@@ -1,0 +1,100 @@
+import type { ShownStop } from '../../runtime/player/session.ts'
+import { translate } from '../../lib/i18n.ts'
+import { useEffect } from 'react'
+import type { TraceEvent } from '../../core/engine/trace.ts'
+import type { Player } from '../../runtime/player/player.ts'
+import { useUi, type Callout } from '../../ui/state/ui-store.ts'
+import { strings } from './strings.ts'
+import type { Micros } from '../../core/engine/protocol.ts'
+import type { Moment } from '../../core/engine/timeline.ts'
+import type { Run } from '../../runtime/run.ts'
+import { verdictsAt } from '../../runtime/verdicts.ts'
+import { getRecentNarratedEvents } from '../../view-model/narration/caption.ts'
+
+/** Returns the option that the learner chose and the correct option. */
+export function getQuestionOutcome({ stop: { options = [] }, answer }: Pick<ShownStop, 'stop' | 'answer'>) {
+  return {
+    chosen: typeof answer === 'number' ? options[answer] : undefined,
+    correct: options.find((option) => option.right),
+  }
+}
+
+/** Returns an option's translated text without its final period, as the `{answer}` parameter of a string. */
+export const toAnswerParam = ({ say }: { readonly say: string }) => ({ answer: translate(say).replace(/\.$/, '') })
+
+/**
+ * Builds the stage callout with the chosen and the correct answer, placed at the event that decided the question.
+ * Returns `undefined` if the event has no position on the stage.
+ */
+export function buildAnswerCallout(
+  player: Player,
+  question: ShownStop,
+  event: TraceEvent | undefined,
+): Callout | undefined {
+  const { runs, shown } = player.getState()
+  const at = event && getCalloutAnchor(event)
+  const { chosen, correct } = getQuestionOutcome(question)
+  const run = runs[shown]?.id
+  if (!at || !correct || run === undefined) return undefined
+  const isCorrect = chosen?.right === true
+  const lines = [
+    ...(chosen ? [{ text: strings.calloutAnswer(toAnswerParam(chosen)), isCorrect }] : []),
+    ...(isCorrect ? [] : [{ text: toAnswerParam(correct).answer, isCorrect: true }]),
+  ]
+  return { run, at, lines }
+}
+
+/** Returns the event's node, or both ends of the link for a message that was lost in flight. */
+function getCalloutAnchor(event: TraceEvent): Callout['at'] | undefined {
+  if (event.kind === 'script') return event.nodes.length > 2 ? undefined : event.nodes
+  if (event.kind !== 'gone') return [event.node]
+  const { from, to } = event.birth
+  return event.why === 'refused' ? [to] : [from, to]
+}
+
+/** Shows `callout` on the stage while the calling component is mounted. */
+export function useCallout(callout: Callout | undefined): void {
+  const json = JSON.stringify(callout)
+  useEffect(() => {
+    useUi.setState({ callout: json === undefined ? null : (JSON.parse(json) as Callout) })
+    return () => useUi.setState({ callout: null })
+  }, [json])
+}
+
+/** Finds the first event after `since` that decides a question: a surprising note, invariant violation or lost write. */
+export function findDecidingEvent(run: Run, since: Micros, moment: Moment): TraceEvent | undefined {
+  const { timeline, plan } = run
+  const { trace } = timeline
+  const start = timeline.traceCount(timeline.momentAt(since))
+  const end = timeline.traceCount(moment)
+  const deciding: number[] = []
+  for (let id = start; id < end && deciding.length === 0; id++) {
+    const event = trace[id]
+    if (event?.kind === 'note' && event.tier === 'surprising') deciding.push(id)
+  }
+  const invariants = new Set(plan.protocol.invariants.map(({ id }) => id))
+  for (const { check, holds, at = 0, evidence } of verdictsAt(run, moment)) {
+    if (holds === false && invariants.has(check) && at > since) deciding.push(evidence.trace ?? end - 1)
+  }
+  for (const { lostBy } of run.writeStatusesAt(moment).values()) {
+    if (lostBy && lostBy.at > since) deciding.push(lostBy.traceId)
+  }
+  const first = trace[Math.min(...deciding)]
+  // Among the events of one step, a note describes best what happened.
+  const noteId = deciding.find((id) => trace[id]?.kind === 'note' && trace[id]?.step === first?.step)
+  return noteId === undefined ? first : trace[noteId]
+}
+
+/** Finds the event for a stop that reveals an answer: its trigger note, the deciding event or the last narrated one. */
+export function findStopEvent(run: Run, stop: ShownStop, moment: Moment): TraceEvent | undefined {
+  const { trace } = run.timeline
+  const { when } = stop.stop
+  if (typeof when !== 'number') {
+    const countAtStop = run.timeline.traceCount(run.timeline.momentAt(stop.at))
+    for (let id = Math.min(countAtStop, run.timeline.traceCount(moment)) - 1; id >= 0; id--) {
+      const event = trace[id]
+      if (event?.kind === 'note' && event.note === when.note) return event
+    }
+  }
+  return findDecidingEvent(run, stop.question?.at ?? stop.at, moment) ?? getRecentNarratedEvents(run, moment, 1)[0]
+}
