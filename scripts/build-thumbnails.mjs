@@ -8,7 +8,7 @@ import { buildForNode } from './build-cli.mjs'
 
 const program = join(root, '.cache/pictures')
 
-await buildForNode([join(root, 'src/features/library/thumbnails/draw.ts')], program)
+await buildForNode([join(root, 'src/features/library/thumbnails/render-thumbnails.ts')], program)
 installBlankDom()
 const { thumbnails } = await import(pathToFileURL(join(program, 'draw.js')).href)
 writeFileSync(join(root, 'dist/pictures.json'), JSON.stringify(await thumbnails()))

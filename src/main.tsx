@@ -39,7 +39,7 @@ async function openAddress(): Promise<Workspace> {
   }
   try {
     if (!hasLink && scenario !== null) {
-      const { openAsked } = await import('./features/library/open-from-url.ts')
+      const { openRequestedScenario: openAsked } = await import('./features/library/open-from-url.ts')
       return await openAsked(scenario, query.get('variant') ?? undefined)
     }
     if (!hasLink && rung !== null) return await openWorkshop(rung)

@@ -7,7 +7,7 @@ import type { LecturePart } from '../runtime/lecture/lecture.ts'
 import { usePartTitle } from '../features/lecture/part-info.ts'
 import { goToLecturePart, createWorkspaceSwitcher } from '../features/lecture/playback/navigate.ts'
 import { isLecturePart, useLecturePosition } from '../ui/state/lecture-position.ts'
-import { anomalies, showAnomalies } from '../features/library/anomalies/grid.ts'
+import { anomalyScenarios, showAnomalyTable } from '../features/library/anomalies/anomaly-matrix.ts'
 import { startAttempt } from '../features/lesson/goal-attempt.ts'
 import { getNextScenario } from '../features/lesson/curriculum.ts'
 import { useScenarioFix } from '../features/lesson/compare-fix.tsx'
@@ -80,8 +80,8 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
           {hasSources && <Icon name="close" size={16} />}
           {strings.realIncidents()}
         </Button>
-        {opener && origin.id === anomalies.at(-1)?.id && (
-          <Button variant="link" onClick={showAnomalies}>
+        {opener && origin.id === anomalyScenarios.at(-1)?.id && (
+          <Button variant="link" onClick={showAnomalyTable}>
             {strings.allAnomalies()}
           </Button>
         )}

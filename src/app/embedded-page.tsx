@@ -5,7 +5,7 @@ import { translate } from '../lib/i18n.ts'
 import { isAbortError } from '../ui/state/long-task.ts'
 import { useUi } from '../ui/state/ui-store.ts'
 import { openDefaultWorkspace, type Workspace } from '../ui/state/workspace.ts'
-import { openAsked } from '../features/library/open-from-url.ts'
+import { openRequestedScenario } from '../features/library/open-from-url.ts'
 import { openRunOrLectureLink } from '../features/lecture/open-any-link.ts'
 import { askedOf, type Asked } from '../features/share/embed/url-options.ts'
 import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
@@ -51,7 +51,7 @@ async function opened({ scenario, variant }: Asked, link: string): Promise<Works
       else if (!isAbortError(error)) throw error
     }
   }
-  return scenario === undefined ? openDefaultWorkspace() : openAsked(scenario, variant)
+  return scenario === undefined ? openDefaultWorkspace() : openRequestedScenario(scenario, variant)
 }
 
 /** One piece of work within somebody else's page: what is seen of it, and nothing that leads away. It leaves the address alone. */

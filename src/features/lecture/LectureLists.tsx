@@ -12,8 +12,8 @@ import { openLecturePart } from './open-part.ts'
 import { PartThumbnail } from './PartThumbnail.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener } from '../../ui/state/usePlayer.ts'
-import { plans, stepsOf, readyLectures } from '../library/course-plans.ts'
-import type { Course } from '../library/syllabus.ts'
+import { courseSchedules, buildCourseLectures, getPresetLectures } from '../library/course-plans.ts'
+import type { UniversityCourse } from '../library/syllabus.ts'
 import { SourceLink } from '../lesson/ScenarioSources.tsx'
 
 export function LectureList() {
@@ -37,9 +37,9 @@ export function LectureList() {
         <Unreadable table="lectures" records={unreadable} refresh={refreshLectures} />
       </section>
       <section className="pt-4">
-        <h2 className="mb-2 text-20 font-bold">{strings.paths()}</h2>
+        <h2 className="mb-2 text-20 font-bold">{strings.presetLectures()}</h2>
         <ul>
-          {readyLectures().map((lecture) => (
+          {getPresetLectures().map((lecture) => (
             <LectureRow key={lecture.title} lecture={lecture} onOpen={() => editLecture(lecture)} />
           ))}
         </ul>
@@ -62,7 +62,7 @@ function LectureRow({ lecture: { title, parts }, onOpen }: LectureRowProps) {
           {name}
         </span>
         <span className="block text-14 text-muted">
-          {strings.pathSize({
+          {strings.lectureSize({
             scenarios: strings.found({ count: parts.length }),
             minutes: strings.minutes({ count: parts.reduce((sum, part) => sum + getPartMinutes(part), 0) }),
           })}
@@ -102,19 +102,19 @@ function PartButton({ part }: { part: LecturePart }) {
 }
 
 /** Lists lectures for a course by week, or by topic if it has no schedule, and the topics not covered. */
-export function CoursePlan({ course }: { course: Course }) {
-  const plan = plans[course]
-  const { steps, others } = stepsOf(course)
+export function CoursePlan({ course }: { course: UniversityCourse }) {
+  const plan = courseSchedules[course]
+  const { steps, others } = buildCourseLectures(course)
   const missing = [...steps, ...others].filter(({ parts }) => parts.length === 0)
   return (
     <section className="pt-2">
       <h2 className="text-20 font-bold">{translate(course)}</h2>
       <p className="mb-2 text-muted">
-        {plan ? strings.inOrderOf() : strings.byTopic()}{' '}
+        {plan ? strings.bySchedule() : strings.byTopic()}{' '}
         {plan && <SourceLink url={plan.source.url}>{translate(plan.source.title)}</SourceLink>}
       </p>
       <LectureRows rows={steps} />
-      {plan && <h2 className="mt-4 mb-2 text-18 font-bold">{strings.besides()}</h2>}
+      {plan && <h2 className="mt-4 mb-2 text-18 font-bold">{strings.otherTopics()}</h2>}
       <LectureRows rows={others} />
       {missing.length > 0 && (
         <p className="border-t border-line py-3 text-muted">

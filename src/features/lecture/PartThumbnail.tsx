@@ -3,7 +3,7 @@ import { ScenarioError } from '../../core/engine/errors.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { LecturePart } from '../../runtime/lecture/lecture.ts'
 import { enqueueBackgroundJob, recordRun, createRun } from '../../ui/state/time-slicing.ts'
-import { ScenarioPicture, Small } from '../library/thumbnails/Picture.tsx'
+import { ScenarioThumbnail, ThumbnailSvg } from '../library/thumbnails/ScenarioThumbnail.tsx'
 import type { Thumbnail } from '../library/thumbnails/thumbnail.ts'
 import { loadPartScenario, type PartInfo } from './part-info.ts'
 
@@ -16,7 +16,7 @@ interface PartThumbnailProps {
 
 /** Shows the library's thumbnail for a part, or generates one on first use for a custom run. */
 export function PartThumbnail({ part, info, className = '' }: PartThumbnailProps) {
-  if (info?.id !== undefined) return <ScenarioPicture id={info.id} className={`${className} [&_text]:hidden`} />
+  if (info?.id !== undefined) return <ScenarioThumbnail id={info.id} className={`${className} [&_text]:hidden`} />
   return (
     <span
       className={`block aspect-[20/11] overflow-hidden rounded-card border border-line ${className} [&_text]:hidden`}
@@ -30,7 +30,7 @@ export function PartThumbnail({ part, info, className = '' }: PartThumbnailProps
   )
 }
 
-const GeneratedThumbnail = ({ part }: { part: LecturePart }) => <Small picture={use(getThumbnail(part))} />
+const GeneratedThumbnail = ({ part }: { part: LecturePart }) => <ThumbnailSvg thumbnail={use(getThumbnail(part))} />
 
 const thumbnailCache = new Map<string | undefined, Promise<Thumbnail | undefined>>()
 
@@ -46,7 +46,7 @@ async function renderPartThumbnail(part: LecturePart): Promise<Thumbnail | undef
   try {
     const run = createRun(scenario, await loadProtocolFor(scenario))
     await recordRun(run)
-    const { thumbnailOf: renderThumbnail } = await import('../library/thumbnails/draw.ts')
+    const { renderThumbnail } = await import('../library/thumbnails/render-thumbnails.ts')
     return renderThumbnail(run)
   } catch (error) {
     if (error instanceof ScenarioError) return undefined

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { toAudienceLecture } from '../../runtime/share-link/lecture-link.ts'
 import { isExternalLecture } from './external-lecture.ts'
-import { readyLectures } from '../library/course-plans.ts'
+import { getPresetLectures } from '../library/course-plans.ts'
 
 const shared = { lecture: 1, title: 'Week 5', parts: [{ scenario: 'E3' }] } as const
 
@@ -17,7 +17,7 @@ test('does not treat the audience version of a saved lecture as external', () =>
 })
 
 test('treats a built-in lecture as external only if it has been modified', () => {
-  const [builtIn] = readyLectures()
+  const [builtIn] = getPresetLectures()
   if (!builtIn) throw new Error('no built-in lecture')
   expect(isExternalLecture(builtIn, [])).toBe(false)
   expect(isExternalLecture({ ...builtIn, parts: [{ scenario: 'A1', note: 'Sign in again.' }] }, [])).toBe(true)

@@ -1,11 +1,11 @@
 import { isSameLecture, type Lecture } from '../../runtime/lecture/lecture.ts'
 import { toAudienceLecture } from '../../runtime/share-link/lecture-link.ts'
-import { stepsOf, readyLectures } from '../library/course-plans.ts'
-import { courses } from '../library/syllabus.ts'
+import { buildCourseLectures, getPresetLectures } from '../library/course-plans.ts'
+import { universityCourses } from '../library/syllabus.ts'
 
 const getBuiltInLectures = (): readonly Lecture[] => [
-  ...readyLectures(),
-  ...courses.flatMap((course) => Object.values(stepsOf(course)).flat()),
+  ...getPresetLectures(),
+  ...universityCourses.flatMap((course) => Object.values(buildCourseLectures(course)).flat()),
 ]
 
 /** Returns true if a non-empty lecture is neither built in nor saved in this browser. */

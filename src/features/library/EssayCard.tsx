@@ -3,7 +3,7 @@ import { translate } from '../../lib/i18n.ts'
 import { getUrlsFromLab } from '../book/urls.ts'
 import { strings } from './strings.ts'
 
-/** What a chapter begins with: the question of its essay, where a scenario has its picture. `chapter`: `5 · Leaders and replicas`. */
+/** The first card of a chapter, which links to its essay. `chapter` is a title such as `5 · Leaders and replicas`. */
 export function EssayCard({ chapter }: { chapter: string }) {
   const cover = findChapterCover(chapter)
   if (!cover) return null
@@ -17,7 +17,7 @@ export function EssayCard({ chapter }: { chapter: string }) {
           <span className="text-18 leading-tight font-bold">{strings.readEssay()}</span>{' '}
           <span className="shrink-0 text-14 text-muted">{strings.minutes({ count: cover.minutes })}</span>
         </span>{' '}
-        <span className="-mt-1 block text-15 text-muted">{strings.whatEssayIs()}</span>
+        <span className="-mt-1 block text-15 text-muted">{strings.essayDescription()}</span>
       </a>
     </li>
   )

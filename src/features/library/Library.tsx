@@ -9,61 +9,62 @@ import { useOpener, usePlayer } from '../../ui/state/usePlayer.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { curriculumChapters } from '../lesson/curriculum.ts'
 import { resetProgress, useProgress } from '../lesson/progress/store.ts'
-import { Anomalies } from './anomalies/Anomalies.tsx'
-import { anomalies } from './anomalies/grid.ts'
-import { Chapters, idOf } from './Chapters.tsx'
-import { isDone } from './completion.ts'
+import { AnomalyTable } from './anomalies/AnomalyTable.tsx'
+import { anomalyScenarios } from './anomalies/anomaly-matrix.ts'
+import { LibraryNav, getChapterElementId } from './LibraryNav.tsx'
+import { isScenarioDone } from './completion.ts'
 import { EssayCard } from './EssayCard.tsx'
-import { SearchField, useFound } from './SearchField.tsx'
+import { SearchField, useScenarioSearch } from './SearchField.tsx'
 import { ScenarioGrid } from './ScenarioGrid.tsx'
 import { strings } from './strings.ts'
 import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
 import { getUrlsFromLab } from '../book/urls.ts'
 import { enterWorkshop } from '../workshop/enter.ts'
-import { courses, topics, type Course } from './syllabus.ts'
-import { strings as termsSay, type GlossaryTerm } from '../lesson/glossary/glossary.ts'
+import { universityCourses, courseTopics, type UniversityCourse } from './syllabus.ts'
+import { strings as glossary, type GlossaryTerm } from '../lesson/glossary/glossary.ts'
 
 interface LibraryProps {
   /** Lists the user's lectures and the ready-made ones. */
   readonly Lectures: ComponentType
   /** Lists the lectures that fit a course. */
-  readonly CoursePlan: ComponentType<{ course: Course }>
+  readonly CoursePlan: ComponentType<{ course: UniversityCourse }>
 }
 
-/** All scenarios, as a picture book. */
+/** The full-page scenario library, with search, filters and chapters. */
 export function Library({ Lectures, CoursePlan }: LibraryProps) {
   const close = () => useUi.getState().openDrawer(null)
   const player = usePlayer()
   useEffect(() => player.pause(), [player])
   const scenarios = useProgress((progress) => progress.scenarios)
-  const field = useRef<HTMLInputElement>(null)
+  const searchRef = useRef<HTMLInputElement>(null)
   const [query, setQuery] = useState('')
-  const [filters, setFilters] = useState<Chosen>(new Set())
-  const found = useFound(query)
-  const isShown = (id: string) => (found?.cards.has(id) ?? true) && passes(filters, id, isDone(id, scenarios[id]))
-  const open = curriculumChapters
+  const [filters, setFilters] = useState<FilterSet>(new Set())
+  const results = useScenarioSearch(query)
+  const isShown = (id: string) =>
+    (results?.cards.has(id) ?? true) && matchesFilters(filters, id, isScenarioDone(id, scenarios[id]))
+  const visibleChapters = curriculumChapters
     .map(({ title, cards }) => ({ title, cards: cards.filter(({ id }) => isShown(id)) }))
     .filter(({ cards }) => cards.length > 0)
-  const count = open.reduce((sum, { cards }) => sum + cards.length, 0)
-  const isSearching = found !== undefined || filters.size > 0
+  const count = visibleChapters.reduce((sum, { cards }) => sum + cards.length, 0)
+  const isSearching = results !== undefined || filters.size > 0
 
   const showAll = () => {
     setQuery('')
     setFilters(new Set())
-    field.current?.focus()
+    searchRef.current?.focus()
   }
-  /** A search ends there. */
-  const goTo = (title: string) => {
+  /** Clears the search, then scrolls to a chapter and focuses its first card. */
+  const goToChapter = (title: string) => {
     flushSync(() => setQuery(''))
-    const chapter = document.getElementById(idOf(title))
+    const chapter = document.getElementById(getChapterElementId(title))
     chapter?.scrollIntoView()
     chapter?.querySelector<HTMLElement>('[data-card]')?.focus({ preventScroll: true })
   }
   const onKeyDown = (event: KeyboardEvent<HTMLDialogElement>) => {
     const { key, currentTarget } = event
-    const isMirrored = getComputedStyle(currentTarget).direction === 'rtl'
-    const isSlash = key === '/' && document.activeElement !== field.current && useUi.getState().letterKeys
-    const next = isSlash ? field.current : cardAfter(currentTarget, key, isMirrored)
+    const isRtl = getComputedStyle(currentTarget).direction === 'rtl'
+    const isSlash = key === '/' && document.activeElement !== searchRef.current && useUi.getState().letterKeys
+    const next = isSlash ? searchRef.current : findNextCard(currentTarget, key, isRtl)
     if (!next) return
     event.preventDefault()
     next.focus()
@@ -76,7 +77,7 @@ export function Library({ Lectures, CoursePlan }: LibraryProps) {
       onKeyDown={onKeyDown}
       actions={
         <>
-          <SearchField className="laptop:ms-38" field={field} query={query} onQuery={setQuery} />
+          <SearchField className="laptop:ms-38" inputRef={searchRef} query={query} onChange={setQuery} />
           <Button aria-label={strings.close()} aria-keyshortcuts="Escape" onClick={close}>
             <Icon name="close" />
           </Button>
@@ -87,47 +88,47 @@ export function Library({ Lectures, CoursePlan }: LibraryProps) {
         <div
           className={`shrink-0 border-line bg-panel laptop:sticky laptop:top-14 laptop:h-[calc(100dvh-3.5rem)] laptop:w-66 laptop:overflow-y-auto laptop:border-e laptop:p-3 ${isSearching ? 'max-laptop:hidden' : ''}`}
         >
-          <Chapters open={open} isFound={found !== undefined} onChoose={goTo} />
-          <OwnWork />
+          <LibraryNav visible={visibleChapters} isSearching={results !== undefined} onSelect={goToChapter} />
+          <UserWorkLinks />
         </div>
-        {/* The last chapter can come to the top, too. */}
+        {/* The bottom padding lets the last chapter scroll to the top. */}
         <div className="min-w-0 flex-1 px-4 pt-2 pb-6 laptop:px-6 laptop:pb-[45dvh]">
           <div className="items-center gap-4 tablet:flex">
-            <Filters chosen={filters} onChoose={setFilters} />
+            <Filters selected={filters} onChange={setFilters} />
             <output className="text-muted">{isSearching && strings.found({ count })}</output>
           </div>
-          {found && <Meanings terms={found.terms} />}
-          {isSearching && count === 0 && <NoneFound areHidden={found?.cards.size !== 0} onShowAll={showAll} />}
+          {results && <Definitions terms={results.terms} />}
+          {isSearching && count === 0 && <EmptyResults isFilteredOut={results?.cards.size !== 0} onShowAll={showAll} />}
           {!isSearching && <Lectures />}
-          {!isSearching && <ToBook />}
-          {!isSearching && <ToWorkshop />}
-          {!isSearching && <IsItTrue />}
-          {!found && coursesIn(filters).map((course) => <CoursePlan key={course} course={course} />)}
-          {found
+          {!isSearching && <BookLink />}
+          {!isSearching && <WorkshopLink />}
+          {!isSearching && <ValidationLink />}
+          {!results && getSelectedCourses(filters).map((course) => <CoursePlan key={course} course={course} />)}
+          {results
             ? count > 0 && (
                 <ScenarioGrid
-                  title={strings[found.isNear ? 'nearest' : 'bestFirst']()}
-                  cards={[...found.cards.keys()].filter(isShown).flatMap((id) => scenarioCards.get(id) ?? [])}
-                  found={found.cards}
+                  title={strings[results.isApproximate ? 'nearest' : 'bestFirst']()}
+                  cards={[...results.cards.keys()].filter(isShown).flatMap((id) => scenarioCards.get(id) ?? [])}
+                  matches={results.cards}
                 />
               )
-            : open.map(({ title, cards }) => (
+            : visibleChapters.map(({ title, cards }) => (
                 <ScenarioGrid
                   key={title}
-                  id={idOf(title)}
+                  id={getChapterElementId(title)}
                   title={translate(title)}
                   cards={cards}
-                  first={!isSearching && <EssayCard chapter={title} />}
+                  leadingCard={!isSearching && <EssayCard chapter={title} />}
                 >
-                  {anomalies.every(({ id }) => cards.some((card) => card.id === id)) && <Anomalies />}
+                  {anomalyScenarios.every(({ id }) => cards.some((card) => card.id === id)) && <AnomalyTable />}
                 </ScenarioGrid>
               ))}
           {!isSearching && Object.keys(scenarios).length > 0 && (
             <section className="pt-6">
               <h2 className="text-20 font-bold">{strings.progress()}</h2>
-              <p className="text-muted">{strings.staysHere()}</p>
+              <p className="text-muted">{strings.progressIsLocal()}</p>
               <Button className="-ms-3" onClick={resetProgress}>
-                {strings.forget()}
+                {strings.resetProgress()}
               </Button>
             </section>
           )}
@@ -137,7 +138,7 @@ export function Library({ Lectures, CoursePlan }: LibraryProps) {
   )
 }
 
-const ToBook = () => (
+const BookLink = () => (
   <p className="border-t border-line text-muted">
     <a
       href={getUrlsFromLab().contents}
@@ -145,11 +146,11 @@ const ToBook = () => (
     >
       {strings.theBook()}
     </a>
-    {strings.whatBookIs()}
+    {strings.bookDescription()}
   </p>
 )
 
-function ToWorkshop() {
+function WorkshopLink() {
   const opener = useOpener()
   return (
     <p className="border-t border-line text-muted">
@@ -164,34 +165,33 @@ function ToWorkshop() {
   )
 }
 
-const IsItTrue = () => (
+const ValidationLink = () => (
   <p className="border-t border-line text-muted">
     <Button
       className="-ms-3 text-ink underline decoration-border underline-offset-4"
       onClick={() => useUi.getState().openDrawer('literature')}
     >
-      {strings.isItTrue()}
+      {strings.validation()}
     </Button>
-    {strings.besidePapers()}
+    {strings.validationHint()}
   </p>
 )
 
-interface NoneFoundProps {
-  /** There are some, but for what is chosen to be shown only. */
-  readonly areHidden: boolean
+interface EmptyResultsProps {
+  /** Whether there are matches, but the filters hide all of them. */
+  readonly isFilteredOut: boolean
   readonly onShowAll: () => void
 }
 
-/** Nothing is left to be shown, and what can be done then. */
-function NoneFound({ areHidden, onShowAll }: NoneFoundProps) {
+function EmptyResults({ isFilteredOut, onShowAll }: EmptyResultsProps) {
   const openDrawer = useUi((ui) => ui.openDrawer)
   return (
     <section className="pt-6">
-      <p className="text-18 font-bold">{areHidden ? strings.hidden() : strings.foundNone()}</p>
+      <p className="text-18 font-bold">{isFilteredOut ? strings.allFilteredOut() : strings.noResults()}</p>
       <p className="-ms-3 flex flex-wrap pt-2">
         <Button onClick={onShowAll}>{strings.showAll()}</Button>
-        {!areHidden && (
-          // On a larger page it stands beside the search.
+        {!isFilteredOut && (
+          // On larger screens the sidebar already has this button.
           <Button className="laptop:hidden" onClick={() => openDrawer('build')}>
             {strings.build()}
           </Button>
@@ -201,8 +201,8 @@ function NoneFound({ areHidden, onShowAll }: NoneFoundProps) {
   )
 }
 
-/** What is in no chapter: scenarios, runs and histories of one's own. */
-function OwnWork() {
+/** Buttons for the user's own scenarios, saved work and history files. */
+function UserWorkLinks() {
   const openDrawer = useUi((ui) => ui.openDrawer)
   return (
     <section
@@ -212,32 +212,33 @@ function OwnWork() {
       <Button onClick={() => openDrawer('build')}>{strings.build()}</Button>
       <Button onClick={() => openDrawer('saved')}>{strings.savedWork()}</Button>
       <FilePickerButton>{strings.checkFile()}</FilePickerButton>
-      <p className="px-3 text-14 text-muted max-laptop:hidden">{strings.whatFiles()}</p>
+      <p className="px-3 text-14 text-muted max-laptop:hidden">{strings.checkFileHint()}</p>
     </section>
   )
 }
 
-type Filter = Course | 'notDone'
-type Chosen = ReadonlySet<Filter>
+type Filter = UniversityCourse | 'notDone'
+type FilterSet = ReadonlySet<Filter>
 
 interface FiltersProps {
-  readonly chosen: Chosen
-  readonly onChoose: (chosen: Chosen) => void
+  readonly selected: FilterSet
+  readonly onChange: (selected: FilterSet) => void
 }
 
-/** What is taught in a course, and what is left to do. */
-function Filters({ chosen, onChoose }: FiltersProps) {
-  const all: readonly Filter[] = ['notDone', ...courses]
-  const toggle = (filter: Filter) => onChoose(new Set(all.filter((each) => chosen.has(each) !== (each === filter))))
+/** Toggle buttons that filter scenarios by course and by completion. */
+function Filters({ selected, onChange }: FiltersProps) {
+  const options: readonly Filter[] = ['notDone', ...universityCourses]
+  const toggle = (filter: Filter) =>
+    onChange(new Set(options.filter((option) => selected.has(option) !== (option === filter))))
   return (
     <fieldset className="-m-1 flex min-w-0 items-center overflow-x-auto p-1">
-      {/* Floating, it stands in the row. */}
+      {/* Floating the legend keeps it in the row. */}
       <legend className="float-start shrink-0 pe-1 text-14 text-muted">{strings.filters()}</legend>
-      {all.map((filter) => (
+      {options.map((filter) => (
         <Button
           key={filter}
           className="text-14 aria-pressed:bg-ink aria-pressed:text-bg"
-          aria-pressed={chosen.has(filter)}
+          aria-pressed={selected.has(filter)}
           onClick={() => toggle(filter)}
         >
           {filter === 'notDone' ? strings.notDone() : translate(filter)}
@@ -247,59 +248,58 @@ function Filters({ chosen, onChoose }: FiltersProps) {
   )
 }
 
-const coursesIn = (chosen: Chosen): readonly Course[] => courses.filter((each) => chosen.has(each))
+const getSelectedCourses = (selected: FilterSet): readonly UniversityCourse[] =>
+  universityCourses.filter((course) => selected.has(course))
 
-/** Of several courses, any; and what is done only if that is not to be left out. */
-function passes(chosen: Chosen, id: string, done: boolean): boolean {
-  if (chosen.has('notDone') && done) return false
-  const wanted = [...chosen].filter((filter) => filter !== 'notDone')
-  const taught: readonly Course[] = (scenarioCards.get(id)?.topics ?? []).flatMap(
-    (topic) => topics[topic]?.courses ?? [],
+/** Returns true if any selected course teaches the scenario, and the `notDone` filter does not exclude it. */
+function matchesFilters(selected: FilterSet, id: string, isDone: boolean): boolean {
+  if (selected.has('notDone') && isDone) return false
+  const selectedCourses = [...selected].filter((filter) => filter !== 'notDone')
+  const taughtIn: readonly UniversityCourse[] = (scenarioCards.get(id)?.topics ?? []).flatMap(
+    (topic) => courseTopics[topic]?.courses ?? [],
   )
-  return wanted.length === 0 || wanted.some((course) => taught.includes(course))
+  return selectedCourses.length === 0 || selectedCourses.some((course) => taughtIn.includes(course))
 }
 
-/** By arrows from card to card, as they stand on the page. */
+const arrowSteps: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: 1, ArrowUp: -1 }
 
-const steps: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: 1, ArrowUp: -1 }
-
-/** The card to which an arrow leads from what has the focus; undefined where the key is not for that. */
-function cardAfter(page: Element, key: string, isMirrored: boolean): HTMLElement | undefined {
-  const step = steps[key]
+/** Returns the card that an arrow key moves the focus to, or `undefined` if the key does not apply. */
+function findNextCard(page: Element, key: string, isRtl: boolean): HTMLElement | undefined {
+  const step = arrowSteps[key]
   const from = document.activeElement
   if (step === undefined || !from) return undefined
   const cards = [...page.querySelectorAll<HTMLElement>('[data-card]')]
-  const at = cards.findIndex((card) => card === from)
-  if (at < 0) return from === page || from.matches('[type=search]') ? firstInSight(cards) : undefined
-  if (key === 'ArrowLeft' || key === 'ArrowRight') return cards[at + (isMirrored ? -step : step)]
-  return inNextRow(cards, at, step)
+  const index = cards.findIndex((card) => card === from)
+  if (index < 0) return from === page || from.matches('[type=search]') ? findFirstVisible(cards) : undefined
+  if (key === 'ArrowLeft' || key === 'ArrowRight') return cards[index + (isRtl ? -step : step)]
+  return findInNextRow(cards, index, step)
 }
 
-const firstInSight = (cards: readonly HTMLElement[]) =>
+const findFirstVisible = (cards: readonly HTMLElement[]) =>
   cards.find((card) => card.checkVisibility({ contentVisibilityAuto: true }) && card.getBoundingClientRect().top > 0)
 
-/** The nearest one there; what is farther is not even laid out. */
-function inNextRow(cards: readonly HTMLElement[], at: number, step: 1 | -1): HTMLElement | undefined {
-  const here = cards[at]?.getBoundingClientRect()
+/** Finds the horizontally closest card in the adjacent row. Stops there, as later rows may not be laid out. */
+function findInNextRow(cards: readonly HTMLElement[], index: number, step: 1 | -1): HTMLElement | undefined {
+  const rect = cards[index]?.getBoundingClientRect()
   let row: number | undefined
-  let nearest: { readonly card: HTMLElement; readonly far: number } | undefined
-  for (const card of step > 0 ? cards.slice(at + 1) : cards.slice(0, at).toReversed()) {
+  let nearest: { readonly card: HTMLElement; readonly distance: number } | undefined
+  for (const card of step > 0 ? cards.slice(index + 1) : cards.slice(0, index).toReversed()) {
     const { top, left } = card.getBoundingClientRect()
-    if (!here || top === here.top) continue
+    if (!rect || top === rect.top) continue
     row ??= top
     if (top !== row) break
-    const far = Math.abs(left - here.left)
-    if (!nearest || far < nearest.far) nearest = { card, far }
+    const distance = Math.abs(left - rect.left)
+    if (!nearest || distance < nearest.distance) nearest = { card, distance }
   }
   return nearest?.card
 }
 
-/** What the glossary says of the words that were searched for. */
-const Meanings = ({ terms }: { terms: readonly GlossaryTerm[] }) => (
+/** Shows the glossary definitions of the terms in the query. */
+const Definitions = ({ terms }: { terms: readonly GlossaryTerm[] }) => (
   <dl>
     {terms.map((term) => (
       <div key={term} className="max-w-prose pt-4">
-        <dt className="inline font-bold">{translate(term)}:</dt> <dd className="inline">{termsSay[term]()}</dd>
+        <dt className="inline font-bold">{translate(term)}:</dt> <dd className="inline">{glossary[term]()}</dd>
       </div>
     ))}
   </dl>

@@ -1,26 +1,26 @@
 import { type RefObject, useEffect, useState } from 'react'
 import { strings } from './strings.ts'
-import type { find } from './search.ts'
+import type { searchScenarios } from './search.ts'
 
 interface SearchFieldProps {
-  readonly field: RefObject<HTMLInputElement | null>
+  readonly inputRef: RefObject<HTMLInputElement | null>
   readonly query: string
-  readonly onQuery: (query: string) => void
+  readonly onChange: (query: string) => void
   readonly className?: string
 }
 
-export function SearchField({ field, query, onQuery, className = '' }: SearchFieldProps) {
+export function SearchField({ inputRef, query, onChange, className = '' }: SearchFieldProps) {
   return (
     <search className={`relative min-w-0 flex-1 ${className}`}>
       <input
-        ref={field}
+        ref={inputRef}
         type="search"
         aria-label={strings.search()}
         aria-keyshortcuts="/"
         className="peer h-11 w-full rounded-pill border-[1.5px] border-border bg-bg px-4 text-16 placeholder:text-muted laptop:w-105 [&::-webkit-search-cancel-button]:grayscale"
-        placeholder={strings.searchFor()}
+        placeholder={strings.searchPlaceholder()}
         value={query}
-        onChange={({ target }) => onQuery(target.value)}
+        onChange={({ target }) => onChange(target.value)}
       />
       <kbd
         aria-hidden="true"
@@ -32,20 +32,20 @@ export function SearchField({ field, query, onQuery, className = '' }: SearchFie
   )
 }
 
-/** What a search gives; undefined while nothing is searched for. What searches loads with the first letter. */
-export function useFound(query: string): ReturnType<typeof find> | undefined {
-  const [found, setFound] = useState<ReturnType<typeof find>>()
-  const sought = query.trim()
+/** Returns the results for `query`, or `undefined` if it is empty. Loads the search index on first use. */
+export function useScenarioSearch(query: string): ReturnType<typeof searchScenarios> | undefined {
+  const [result, setResult] = useState<ReturnType<typeof searchScenarios>>()
+  const trimmed = query.trim()
   useEffect(() => {
-    let isWanted = true
-    const look = async () => {
+    let isCurrent = true
+    const runSearch = async () => {
       const search = await import('./search.ts')
-      if (isWanted) setFound(search.find(sought))
+      if (isCurrent) setResult(search.searchScenarios(trimmed))
     }
-    if (sought !== '') void look()
+    if (trimmed !== '') void runSearch()
     return () => {
-      isWanted = false
+      isCurrent = false
     }
-  }, [sought])
-  return sought === '' ? undefined : found
+  }, [trimmed])
+  return trimmed === '' ? undefined : result
 }

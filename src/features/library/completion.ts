@@ -2,12 +2,12 @@ import type { ScenarioProgress } from '../lesson/progress/store.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { strings } from './strings.ts'
 
-/** Whether a scenario is done: its goal was reached or, without one, its end was seen. */
-export const isDone = (id: string, done: ScenarioProgress | undefined): boolean =>
-  (scenarioCards.get(id)?.hasGoal ? done?.reached : done?.seen) === true
+/** Returns true if the learner reached the scenario's goal or, without a goal, watched to the end. */
+export const isScenarioDone = (id: string, progress: ScenarioProgress | undefined): boolean =>
+  (scenarioCards.get(id)?.hasGoal ? progress?.reached : progress?.seen) === true
 
-export const marksOf = (done: ScenarioProgress | undefined): readonly string[] => [
-  ...(done?.seen ? [strings.seen()] : []),
-  ...(done?.answers ? [strings.answered()] : []),
-  ...(done?.reached ? [strings.reached()] : []),
+export const getProgressLabels = (progress: ScenarioProgress | undefined): readonly string[] => [
+  ...(progress?.seen ? [strings.seen()] : []),
+  ...(progress?.answers ? [strings.answered()] : []),
+  ...(progress?.reached ? [strings.reached()] : []),
 ]

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { openAsked } from './open-from-url.ts'
+import { openRequestedScenario } from './open-from-url.ts'
 
-const assign = vi.fn<(address: string) => void>()
+const assign = vi.fn<(url: string) => void>()
 beforeEach(() => {
   vi.stubGlobal('location', { search: '?scenario=E7&theme=dark', assign })
   useUi.getState().setNotice(null)
@@ -13,13 +13,13 @@ test.each([
   ['cap', undefined, 'E3', 'There is no scenario “cap”: the library shows all that there are.'],
   ['f1', 'FIXED', 'F1', /^$/],
   ['F1', 'mended', 'F1', /^“Split votes” has no variant “mended”; it has these: fixed/],
-])('an address that asks for %s as %s opens %s, and says what there is not', async (id, variant, opened, said) => {
-  expect((await openAsked(id, variant)).origin.id).toBe(opened)
-  expect(useUi.getState().notice?.text ?? '').toMatch(said)
+])('scenario %s with variant %s opens %s and reports any unknown id', async (id, variant, expectedId, notice) => {
+  expect((await openRequestedScenario(id, variant)).origin.id).toBe(expectedId)
+  expect(useUi.getState().notice?.text ?? '').toMatch(notice)
 })
 
-test('the nearest scenario is one click away', async () => {
-  await openAsked('E7')
+test('the notice links to the nearest scenario', async () => {
+  await openRequestedScenario('E7')
   useUi.getState().notice?.actions[0]?.onClick()
   expect(assign).toHaveBeenCalledWith('?scenario=E6&theme=dark')
 })

@@ -3,36 +3,38 @@ import { useUi } from '../../ui/state/ui-store.ts'
 import { openDefaultWorkspace, openPreset, type Workspace } from '../../ui/state/workspace.ts'
 import { strings } from './strings.ts'
 
-/** What an address asks for by id. What there is not is told, with what comes nearest; the page then opens as far as it can without it. */
-export async function openAsked(id: string, variant?: string): Promise<Workspace> {
-  const {
-    loadScenario,
-    findNearestScenarioId: nearestTo,
-    scenarioIds,
-  } = await import('../../content/scenario-registry.ts')
-  if (scenarioIds.every((each) => each.toLowerCase() !== id.toLowerCase())) {
-    const near = nearestTo(id)
-    if (near === undefined) say(strings.noScenario({ id }))
+/**
+ * Opens the scenario and variant named in the URL, ignoring case. For an unknown id, shows a notice (with the closest
+ * scenario id, if any) and falls back to the default scenario or the base variant.
+ */
+export async function openRequestedScenario(id: string, variant?: string): Promise<Workspace> {
+  const { loadScenario, findNearestScenarioId, scenarioIds } = await import('../../content/scenario-registry.ts')
+  if (scenarioIds.every((knownId) => knownId.toLowerCase() !== id.toLowerCase())) {
+    const nearestId = findNearestScenarioId(id)
+    if (nearestId === undefined) showNotice(strings.noScenario({ id }))
     else
-      say(strings.nearestTo({ id, near, title: translate((await loadScenario(near)).title) }), {
-        scenario: near,
-      })
+      showNotice(
+        strings.noScenarioButNearest({ id, near: nearestId, title: translate((await loadScenario(nearestId)).title) }),
+        {
+          scenario: nearestId,
+        },
+      )
     return openDefaultWorkspace()
   }
   const { title, variants = [] } = await loadScenario(id)
-  const known = variants.map((each) => each.id)
-  const found = known.find((each) => each.toLowerCase() === variant?.toLowerCase())
+  const variantIds = variants.map((candidate) => candidate.id)
+  const found = variantIds.find((variantId) => variantId.toLowerCase() === variant?.toLowerCase())
   if (variant !== undefined && found === undefined) {
-    say(strings.noVariant({ id: variant, scenario: translate(title), variants: known.join(', ') || '–' }))
+    showNotice(strings.noVariant({ id: variant, scenario: translate(title), variants: variantIds.join(', ') || '–' }))
   }
   return openPreset(id, found)
 }
 
-function say(text: string, instead?: Readonly<Record<string, string>>): void {
+function showNotice(text: string, suggestedParams?: Readonly<Record<string, string>>): void {
   const query = new URLSearchParams({
     ...Object.fromEntries(new URLSearchParams(location.search)),
-    ...instead,
+    ...suggestedParams,
   })
   const open = { label: strings.openNearest(), onClick: () => location.assign(`?${query}`) }
-  useUi.getState().setNotice({ text, actions: instead ? [open] : [] })
+  useUi.getState().setNotice({ text, actions: suggestedParams ? [open] : [] })
 }

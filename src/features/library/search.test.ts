@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { getTermSynonyms } from '../lesson/glossary/find-terms.ts'
 import { termAliases, strings } from '../lesson/glossary/glossary.ts'
-import { find } from './search.ts'
-import { topics } from './syllabus.ts'
+import { searchScenarios } from './search.ts'
+import { courseTopics } from './syllabus.ts'
 
-/** A student types what stands in the schedule of the course. */
+/** Tests search with the terms that students find in their course schedules. */
 
-const firstFor = (query: string) => [...find(query).cards.keys()][0]
+const topResult = (query: string) => [...searchScenarios(query).cards.keys()][0]
 
 test.each([
   ['serializability', 'I3'],
@@ -16,8 +16,8 @@ test.each([
   ['DHT', 'K12'],
   ['pre-vote', 'F5'],
   ['read-your-writes', 'L1'],
-])('“%s” is played by %s', (query, first) => {
-  expect([firstFor(query), find(query).isNear]).toEqual([first, false])
+])('“%s” is an exact match with %s first', (query, first) => {
+  expect([topResult(query), searchScenarios(query).isApproximate]).toEqual([first, false])
 })
 
 test.each([
@@ -29,18 +29,19 @@ test.each([
   ['two generals', 'B2'],
   ['Bitcoin', 'F11'],
   ['Viewstamped Replication', 'F1'],
-])('no scenario plays “%s”: that is said, and %s comes nearest', (query, first) => {
-  expect([firstFor(query), find(query).isNear]).toEqual([first, true])
+])('“%s” is an approximate match with %s first', (query, first) => {
+  expect([topResult(query), searchScenarios(query).isApproximate]).toEqual([first, true])
 })
 
-const planned = Object.values(topics).flatMap(({ title, near = '', nearest }) =>
-  [...near.split(', '), ...(nearest === undefined ? [] : [title])].flatMap((phrase) =>
+const relatedPhrases = Object.values(courseTopics).flatMap(({ title, keywords = '', closestTopic }) =>
+  [...keywords.split(', '), ...(closestTopic === undefined ? [] : [title])].flatMap((phrase) =>
     getTermSynonyms(phrase).map((name) => name.toLowerCase()),
   ),
 )
-/** Found by what it is called, or near what was thought of: no chance likeness of letters. */
+/** Returns true for an exact match or a listed related phrase, but not for an accidental fuzzy match. */
 const isKnown = (query: string) =>
-  find(query).cards.size > 0 && (!find(query).isNear || planned.includes(query.toLowerCase()))
+  searchScenarios(query).cards.size > 0 &&
+  (!searchScenarios(query).isApproximate || relatedPhrases.includes(query.toLowerCase()))
 
 test.each([
   [
@@ -55,16 +56,19 @@ test.each([
     'Designing Data-Intensive Applications',
     'leaders and followers, synchronous replication, write-ahead log, replication lag, read-your-writes, monotonic reads, consistent prefix reads, multi-leader replication, leaderless replication, sloppy quorum, hinted handoff, version vector, key range, hot spot, secondary index, rebalancing, request routing, ACID, atomicity, read committed, snapshot isolation, repeatable read, MVCC, lost update, write skew, phantom, serial execution, serializable snapshot isolation, partial failure, process pause, fencing, Byzantine fault, causal consistency, sequence number, XA, membership, service discovery, change data capture, event sourcing, stream processing, exactly once',
   ],
-])('knows what %s names', (_course, words) => {
+])('finds every term used in %s', (_course, words) => {
   expect(words.split(', ').filter((word) => !isKnown(word))).toEqual([])
 })
 
-test.each([...Object.keys(strings), ...Object.keys(termAliases)])('“%s” is explained, and finds a run', (name) => {
-  const { terms, cards } = find(name)
-  expect(getTermSynonyms(terms[0] ?? '')).toContain(name)
-  expect(cards.size).toBeGreaterThan(0)
-})
+test.each([...Object.keys(strings), ...Object.keys(termAliases)])(
+  '“%s” has a definition and finds a scenario',
+  (name) => {
+    const { terms, cards } = searchScenarios(name)
+    expect(getTermSynonyms(terms[0] ?? '')).toContain(name)
+    expect(cards.size).toBeGreaterThan(0)
+  },
+)
 
-test.each(Object.entries(topics))('“%s” has a scenario, or one that comes nearest', (_id, { title }) => {
-  expect(find(title).cards.size).toBeGreaterThan(0)
+test.each(Object.entries(courseTopics))('topic “%s” finds at least one scenario', (_id, { title }) => {
+  expect(searchScenarios(title).cards.size).toBeGreaterThan(0)
 })

@@ -4,122 +4,117 @@ import { translate } from '../../lib/i18n.ts'
 import { getTermSynonyms, splitAtGlossaryTerms } from '../lesson/glossary/find-terms.ts'
 import type { GlossaryTerm } from '../lesson/glossary/glossary.ts'
 import { getFaultNames } from '../lesson/fault-names.ts'
-import { topics } from './syllabus.ts'
+import { courseTopics } from './syllabus.ts'
 
-/**
- * Finds scenarios by what they say and teach, and by what belongs to them: terms, faults, protocol, topics and the courses that teach
- * them.
- */
+/** Full-text search over scenarios: their texts, terms, faults, protocol, topics and courses. */
 
-interface Found {
-  /** The best first, each with those of its terms and faults that were meant. */
+interface SearchResult {
+  /** The matching scenario ids, best first, each with its terms and faults that matched. */
   readonly cards: ReadonlyMap<string, readonly string[]>
-  /** None has all the words as they were typed: these come nearest. */
-  readonly isNear: boolean
-  /** What of it the glossary explains. */
+  /** Whether there was no exact match, so that `cards` holds the closest ones. */
+  readonly isApproximate: boolean
+  /** The glossary terms in the query. */
   readonly terms: readonly GlossaryTerm[]
 }
 
-/** Nobody looks for these. */
-const SMALL_WORDS = ['a', 'an', 'and', 'in', 'is', 'of', 'on', 'or', 'the', 'to', 'what', 'with']
+const STOP_WORDS = ['a', 'an', 'and', 'in', 'is', 'of', 'on', 'or', 'the', 'to', 'what', 'with']
 
 const fields = ['title', 'question', 'chapter', 'protocol', 'terms', 'faults', 'topics', 'lesson', 'sources']
 
-const nearFields = ['nearest', 'near']
+const relatedFields = ['nearest', 'near']
 
 let index: MiniSearch | undefined
 
-function built(): MiniSearch {
+function buildIndex(): MiniSearch {
   const search = new MiniSearch({
-    fields: [...fields, ...nearFields],
-    processTerm: (word) => !SMALL_WORDS.includes(word.toLowerCase()) && word.toLowerCase(),
+    fields: [...fields, ...relatedFields],
+    processTerm: (word) => !STOP_WORDS.includes(word.toLowerCase()) && word.toLowerCase(),
     searchOptions: {
-      // Only the last word may be half typed.
-      prefix: (_word, place, words) => place === words.length - 1,
-      // A slip of the finger, in words long enough to be told apart.
+      // Only the last word may be incomplete.
+      prefix: (_word, position, words) => position === words.length - 1,
+      // Allow typos only in words long enough to stay distinct.
       fuzzy: (term) => (term.length > 4 ? 0.2 : false),
       combineWith: 'AND',
-      // What it is called and taught as says more of what it is about than the protocol that many share.
+      // Titles and topics identify a scenario better than its protocol, which many share.
       boost: { title: 3, topics: 2, nearest: 3, protocol: 0.25, lesson: 0.1, sources: 0.1 },
       bm25: { k: 1.2, b: 0.7, d: 0 },
-      // Of two that are about the same, a beginner wants the one that needs less beforehand.
-      boostDocument: (id: string) => 0.9 ** neededFor(id).size,
+      // Among similar matches, prefer the scenario with fewer prerequisites.
+      boostDocument: (id: string) => 0.9 ** getPrerequisites(id).size,
     },
   })
   search.addAll(
-    [...scenarioCards.values()].map(({ id, title, question, chapter, protocol, ...shelved }) => {
-      const [first = '', ...others] = shelved.topics ?? []
-      const taught = [first, ...others].flatMap((topic) => topics[topic] ?? [])
+    [...scenarioCards.values()].map(({ id, title, question, chapter, protocol, ...card }) => {
+      const [first = '', ...others] = card.topics ?? []
+      const cardTopics = [first, ...others].flatMap((topic) => courseTopics[topic] ?? [])
       return {
         id,
         title: `${id} ${translate(title)}`,
         question: translate(question),
         chapter: translate(chapter),
         protocol,
-        terms: termsOf(shelved).flatMap(getTermSynonyms).join(', '),
-        faults: [...getFaultNames(shelved.acts), ...shelved.acts].join(', '),
-        lesson: [shelved.textbook, shelved.principle, ...shelved.variants.map((variant) => variant.title)]
+        terms: termsOf(card).flatMap(getTermSynonyms).join(', '),
+        faults: [...getFaultNames(card.acts), ...card.acts].join(', '),
+        lesson: [card.textbook, card.principle, ...card.variants.map((variant) => variant.title)]
           .flatMap((text) => (text === undefined ? [] : [translate(text)]))
           .join(' '),
-        sources: shelved.sources.join(' '),
-        topics: taught.map((topic) => [translate(topic.title), ...topic.courses].join(' ')).join(', '),
-        nearest: nearTo(first).join(', '),
-        near: others.flatMap(nearTo).join(', '),
+        sources: card.sources.join(' '),
+        topics: cardTopics.map((topic) => [translate(topic.title), ...topic.courses].join(' ')).join(', '),
+        nearest: getRelatedPhrases(first).join(', '),
+        near: others.flatMap(getRelatedPhrases).join(', '),
       }
     }),
   )
   return search
 }
 
-/** What no scenario is called, and this topic comes nearest to. */
-const nearTo = (topic: string): readonly string[] =>
-  Object.entries(topics).flatMap(([id, { title, near, nearest }]) => [
-    ...(nearest === topic ? [translate(title)] : []),
-    ...(near !== undefined && (nearest ?? id) === topic ? near.split(', ').flatMap(getTermSynonyms) : []),
+/** Returns the phrases that no scenario is named after and for which `topic` is the closest match. */
+const getRelatedPhrases = (topic: string): readonly string[] =>
+  Object.entries(courseTopics).flatMap(([id, { title, keywords, closestTopic }]) => [
+    ...(closestTopic === topic ? [translate(title)] : []),
+    ...(keywords !== undefined && (closestTopic ?? id) === topic ? keywords.split(', ').flatMap(getTermSynonyms) : []),
   ])
 
-/** Words of these stand in other scenarios, which are not about it. */
-const isOnlyNear = (query: string): boolean =>
-  Object.keys(topics).some((topic) =>
-    nearTo(topic).some((phrase) => phrase.toLowerCase() === query.trim().toLowerCase()),
+/** Returns true if the query is a related phrase. Exact hits on its words would then be unrelated scenarios. */
+const isRelatedPhrase = (query: string): boolean =>
+  Object.keys(courseTopics).some((topic) =>
+    getRelatedPhrases(topic).some((phrase) => phrase.toLowerCase() === query.trim().toLowerCase()),
   )
 
-/** All that is to be understood first. */
-const neededFor = (id: string): ReadonlySet<string> =>
-  new Set((scenarioCards.get(id)?.needs ?? []).flatMap((need) => [need, ...neededFor(need)]))
+/** Returns a scenario's direct and transitive prerequisites. */
+const getPrerequisites = (id: string): ReadonlySet<string> =>
+  new Set((scenarioCards.get(id)?.needs ?? []).flatMap((need) => [need, ...getPrerequisites(need)]))
 
 const termsOf = ({ terms = [] }: Pick<ScenarioCard, 'terms'>) => terms.map(translate)
 
-/** Only where nothing is called as it was typed is something else meant: what is near it, a slip of the finger, one of the words. */
-const ways: readonly SearchOptions[] = [
+/** Search options in fallback order: exact words, related phrases, fuzzy words, any one word. */
+const strategies: readonly SearchOptions[] = [
   { fuzzy: false, fields },
-  { fields: nearFields },
+  { fields: relatedFields },
   { fields },
   { fuzzy: false, combineWith: 'OR' },
 ]
 
-/** Of what only comes near, more would say less. */
-const NEAREST = 6
+const MAX_APPROXIMATE = 6
 
-export function find(query: string): Found {
-  const cards = (index ??= built())
-  const [asTyped = [], ...others] = ways.map((way) => cards.search(query, way))
-  const isNear = asTyped.length === 0 || isOnlyNear(query)
-  const found = isNear ? (others.find(({ length }) => length > 0) ?? []).slice(0, NEAREST) : asTyped
+export function searchScenarios(query: string): SearchResult {
+  const search = (index ??= buildIndex())
+  const [exact = [], ...others] = strategies.map((options) => search.search(query, options))
+  const isApproximate = exact.length === 0 || isRelatedPhrase(query)
+  const results = isApproximate ? (others.find(({ length }) => length > 0) ?? []).slice(0, MAX_APPROXIMATE) : exact
   return {
-    cards: new Map(found.map(({ id, terms }) => [String(id), meantBy(terms, String(id))])),
-    isNear,
+    cards: new Map(results.map(({ id, terms }) => [String(id), getMatchedPhrases(terms, String(id))])),
+    isApproximate,
     terms: splitAtGlossaryTerms(query).flatMap(({ term }) => term ?? []),
   }
 }
 
-/** Those of its terms and faults in which one of the words stands. */
-function meantBy(words: readonly string[], id: string): readonly string[] {
+/** Returns the scenario's terms and fault names that contain one of `words`. */
+function getMatchedPhrases(words: readonly string[], id: string): readonly string[] {
   const card = scenarioCards.get(id)
-  const isMeant = (phrase: string) =>
+  const isMatch = (phrase: string) =>
     phrase
       .toLowerCase()
       .split(/[^\p{L}\p{N}]+/u)
       .some((word) => words.includes(word))
-  return card ? [...termsOf(card), ...getFaultNames(card.acts)].filter(isMeant) : []
+  return card ? [...termsOf(card), ...getFaultNames(card.acts)].filter(isMatch) : []
 }

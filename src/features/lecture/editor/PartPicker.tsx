@@ -1,8 +1,8 @@
 import { useState, type DragEvent, type RefObject, useEffect } from 'react'
 import { translate } from '../../../lib/i18n.ts'
 import { scenarioCards, type ScenarioCard } from '../../../content/scenario-cards.ts'
-import { ScenarioPicture } from '../../library/thumbnails/Picture.tsx'
-import { SearchField, useFound } from '../../library/SearchField.tsx'
+import { ScenarioThumbnail } from '../../library/thumbnails/ScenarioThumbnail.tsx'
+import { SearchField, useScenarioSearch } from '../../library/SearchField.tsx'
 import { strings as libraryStrings } from '../../library/strings.ts'
 import { curriculumChapters } from '../../lesson/curriculum.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
@@ -25,11 +25,11 @@ import { PartNumberBadge } from './PartRow.tsx'
 
 export function PartPicker({ field }: { field: RefObject<HTMLInputElement | null> }) {
   const [query, setQuery] = useState('')
-  const found = useFound(query)
+  const found = useScenarioSearch(query)
   const sections = found
     ? [
         {
-          title: libraryStrings[found.isNear ? 'nearest' : 'bestFirst'](),
+          title: libraryStrings[found.isApproximate ? 'nearest' : 'bestFirst'](),
           cards: [...found.cards.keys()].flatMap((id) => scenarioCards.get(id) ?? []),
         },
       ]
@@ -38,10 +38,10 @@ export function PartPicker({ field }: { field: RefObject<HTMLInputElement | null
     <section aria-label={strings.chooseScenarios()} className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
       <div className="items-center gap-4 tablet:flex">
         <h2 className="mb-2 shrink-0 text-20 font-bold tablet:mb-0">{strings.chooseScenarios()}</h2>
-        <SearchField field={field} query={query} onQuery={setQuery} />
+        <SearchField inputRef={field} query={query} onChange={setQuery} />
       </div>
       {!found && <UserWorkspaces />}
-      {found?.cards.size === 0 && <p className="pt-6 text-muted">{libraryStrings.foundNone()}</p>}
+      {found?.cards.size === 0 && <p className="pt-6 text-muted">{libraryStrings.noResults()}</p>}
       {sections
         .filter(({ cards }) => cards.length > 0)
         .map(({ title, cards }) => (
@@ -78,7 +78,7 @@ function Card({ card: { id, title: name, question, minutes = 0 } }: { card: Scen
         onClick={() => addPart(dragged.part, title)}
       >
         <span className="relative block">
-          <ScenarioPicture id={id} className="group-hover:border-ink [&_text]:hidden" />
+          <ScenarioThumbnail id={id} className="group-hover:border-ink [&_text]:hidden" />
           {number > 0 && <PartNumberBadge number={number} />}
           <span className="absolute end-1.5 bottom-1.5 flex size-9 items-center justify-center rounded-pill border-[1.5px] border-border bg-bg text-ink group-hover:border-ink group-hover:bg-ink group-hover:text-bg">
             <Icon name="plus" size={18} />

@@ -3,7 +3,7 @@ import { defineStrings } from '../../../lib/i18n.ts'
 export const strings = defineStrings('anomalies', {
   title: 'Every anomaly at every isolation level',
   question: 'Does it happen? Press an answer to see that very run.',
-  playing: 'The runs are being played …',
+  loading: 'The runs are being played …',
   yes: 'Yes',
   no: 'No',
   answer: '{answer}: {anomaly}, {level}',
@@ -21,7 +21,7 @@ export const strings = defineStrings('anomalies', {
   serializable: 'Serializable',
   mySql: 'MySQL',
   postgreSql: 'PostgreSQL',
-  either: 'MySQL, PostgreSQL',
+  bothDatabases: 'MySQL, PostgreSQL',
   levelOf: '{level} ({database})',
   scenarioAt: '{scenario} · {level}',
 

@@ -1,7 +1,6 @@
 import type { StaticStage } from '../../../ui/stage/render-static.ts'
 
-/** A small picture of a stage. */
 export type Thumbnail = StaticStage
 
-/** In px, as it is drawn; it is shown as wide as there is room. */
-export const thumbnail = { width: 400, height: 220 }
+/** The size in pixels at which thumbnails are drawn. They are scaled to the available width. */
+export const thumbnailSize = { width: 400, height: 220 }

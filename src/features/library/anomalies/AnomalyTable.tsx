@@ -3,34 +3,41 @@ import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { strings } from './strings.ts'
 import { useOpener } from '../../../ui/state/usePlayer.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
-import { anomalies, levels, levelText, type Anomaly, type Level, playAll, openAt } from './grid.ts'
+import {
+  anomalyScenarios,
+  isolationLevelColumns,
+  formatIsolationLevel,
+  type AnomalyScenario,
+  type IsolationLevelColumn,
+  getAnomalyMatrix,
+  openAnomalyRun,
+} from './anomaly-matrix.ts'
 
-/** At the end of the chapter: a line, and behind it all of its anomalies at all levels. Whoever left it open finds it again. */
-export function Anomalies() {
-  const place = useRef<HTMLDivElement>(null)
+/** A collapsible table of which anomalies occur at which isolation level. Scrolls into view if it was left open. */
+export function AnomalyTable() {
+  const container = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    // The library is open by then, and has taken the focus.
+    // Wait one frame, until the library has opened and taken the focus.
     const frame = requestAnimationFrame(() => {
-      const summary = place.current?.querySelector<HTMLElement>('[open] > summary')
-      if (summary) place.current?.scrollIntoView()
+      const summary = container.current?.querySelector<HTMLElement>('[open] > summary')
+      if (summary) container.current?.scrollIntoView()
       summary?.focus({ preventScroll: true })
     })
     return () => cancelAnimationFrame(frame)
   }, [])
   return (
-    <div ref={place} className="max-w-160 scroll-mt-14 pt-3 text-14">
+    <div ref={container} className="max-w-160 scroll-mt-14 pt-3 text-14">
       <Collapsible id="anomalies" title={strings.title()}>
-        <Suspense fallback={<p className="text-muted">{strings.playing()}</p>}>
-          <Grid />
+        <Suspense fallback={<p className="text-muted">{strings.loading()}</p>}>
+          <Table />
         </Suspense>
       </Collapsible>
     </div>
   )
 }
 
-/** Which anomaly happens at which level. */
-function Grid() {
-  const happen = use(playAll())
+function Table() {
+  const matrix = use(getAnomalyMatrix())
   return (
     <>
       <div className="-mx-1 overflow-x-auto px-1">
@@ -41,9 +48,9 @@ function Grid() {
               <th scope="col" className="w-[5.85em] pb-1 text-start align-bottom text-13 font-normal text-muted">
                 {strings.anomaly()}
               </th>
-              {levels.map((level) => (
+              {isolationLevelColumns.map((level) => (
                 <th key={level.level} scope="col" className="pb-1 align-bottom text-13 leading-tight">
-                  {/* Written upwards: so there is room for all on a phone. */}
+                  {/* Vertical text, so that all columns fit on a phone. */}
                   <span className="inline-block rotate-180 text-start [writing-mode:vertical-rl]">
                     {level.name()}
                     <span className="block font-normal text-muted">{level.database()}</span>
@@ -53,14 +60,14 @@ function Grid() {
             </tr>
           </thead>
           <tbody>
-            {anomalies.map((anomaly, row) => (
+            {anomalyScenarios.map((anomaly, row) => (
               <tr key={anomaly.id}>
                 <th scope="row" className="pe-1 text-start leading-tight">
                   {anomaly.name()} <span className="font-normal text-muted">{anomaly.id}</span>
                 </th>
-                {levels.map((level, column) => (
+                {isolationLevelColumns.map((level, column) => (
                   <td key={level.level} className="p-0.5">
-                    <Answer anomaly={anomaly} level={level} happens={happen[row]?.[column] === true} />
+                    <ResultButton anomaly={anomaly} level={level} occurs={matrix[row]?.[column] === true} />
                   </td>
                 ))}
               </tr>
@@ -77,28 +84,28 @@ function Grid() {
   )
 }
 
-interface AnswerProps {
-  readonly anomaly: Anomaly
-  readonly level: Level
-  readonly happens: boolean
+interface ResultButtonProps {
+  readonly anomaly: AnomalyScenario
+  readonly level: IsolationLevelColumn
+  readonly occurs: boolean
 }
 
-function Answer({ anomaly, level, happens }: AnswerProps) {
+function ResultButton({ anomaly, level, occurs }: ResultButtonProps) {
   const opener = useOpener()
   const openDrawer = useUi((ui) => ui.openDrawer)
-  const answer = happens ? strings.yes() : strings.no()
-  const name = strings.answer({ answer, anomaly: anomaly.name(), level: levelText(level) })
+  const answer = occurs ? strings.yes() : strings.no()
+  const label = strings.answer({ answer, anomaly: anomaly.name(), level: formatIsolationLevel(level) })
   return (
     <button
       type="button"
-      aria-label={name}
-      title={name}
+      aria-label={label}
+      title={label}
       className={`min-h-11 w-full rounded-cell border-[1.5px] font-semibold ${
-        happens ? 'border-lost bg-lost-soft text-lost' : 'border-line hover:border-ink'
+        occurs ? 'border-lost bg-lost-soft text-lost' : 'border-line hover:border-ink'
       }`}
       onClick={() => {
         openDrawer(null)
-        void opener.workspace(() => openAt(anomaly, level))
+        void opener.workspace(() => openAnomalyRun(anomaly, level))
       }}
     >
       {answer}

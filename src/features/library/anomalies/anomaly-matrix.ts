@@ -1,0 +1,105 @@
+import { strings } from './strings.ts'
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import { loadProtocol } from '../../../content/protocol-registry.ts'
+import type { Protocol } from '../../../core/engine/protocol.ts'
+import type { Scenario } from '../../../core/engine/scenario.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
+import { createRun, runTimeSliced } from '../../../ui/state/time-slicing.ts'
+import { createPlayer } from '../../../runtime/player/player.ts'
+import { openPreset, type Workspace } from '../../../ui/state/workspace.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { updateLessonState } from '../../lesson/store.ts'
+import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
+import { useUi } from '../../../ui/state/ui-store.ts'
+
+/** The isolation anomalies, each with the id of the scenario that demonstrates it. */
+export const anomalyScenarios = [
+  { id: 'I1', name: strings.dirtyRead },
+  { id: 'I2', name: strings.readSkew },
+  { id: 'I3', name: strings.phantom },
+  { id: 'I4', name: strings.lostUpdate },
+  { id: 'I5', name: strings.writeSkew },
+] as const
+
+/** The isolation levels under their database's names, weakest first. `level` is the protocol's knob value. */
+export const isolationLevelColumns = [
+  { level: 'read uncommitted', name: strings.readUncommitted, database: strings.mySql },
+  { level: 'read committed', name: strings.readCommitted, database: strings.bothDatabases },
+  { level: 'repeatable read', name: strings.repeatableRead, database: strings.mySql },
+  { level: 'snapshot', name: strings.repeatableRead, database: strings.postgreSql },
+  { level: 'serializable', name: strings.serializable, database: strings.postgreSql },
+] as const
+
+export type AnomalyScenario = (typeof anomalyScenarios)[number]
+export type IsolationLevelColumn = (typeof isolationLevelColumns)[number]
+
+/** Formats a level with its database, because "repeatable read" differs between MySQL and PostgreSQL. */
+export const formatIsolationLevel = ({ name, database }: IsolationLevelColumn): string =>
+  strings.levelOf({ level: name(), database: database() })
+
+export const withIsolationLevel = (scenario: Scenario, level: string): Scenario => ({
+  ...scenario,
+  knobs: { ...scenario.knobs, level },
+})
+
+/** Returns true if the run is not serializable. Each scenario has only one possible anomaly, so this implies it. */
+function hasAnomaly(scenario: Scenario, protocol: Protocol): boolean {
+  const verdict = runToEnd(scenario, protocol).verdicts.find(({ check }) => check === 'serializable')
+  return verdict?.holds === false
+}
+
+type AnomalyMatrix = readonly (readonly boolean[])[]
+
+let cached: Promise<AnomalyMatrix> | undefined
+
+/** Returns whether each anomaly (row) occurs at each level (column). Cached, because runs are deterministic. */
+export const getAnomalyMatrix = (): Promise<AnomalyMatrix> => (cached ??= computeMatrix())
+
+async function computeMatrix(): Promise<AnomalyMatrix> {
+  const scenarios = await Promise.all(anomalyScenarios.map(({ id }) => loadScenario(id)))
+  const protocol = await loadProtocol('transactions')
+  const runs = scenarios.flatMap((scenario) =>
+    isolationLevelColumns.map(({ level }) => withIsolationLevel(scenario, level)),
+  )
+  const results: boolean[] = []
+  // Time slicing keeps the page responsive.
+  await runTimeSliced(() => {
+    const next = runs[results.length]
+    if (next) results.push(hasAnomaly(next, protocol))
+    return next === undefined
+  })
+  return anomalyScenarios.map((_, row) =>
+    results.slice(row * isolationLevelColumns.length, (row + 1) * isolationLevelColumns.length),
+  )
+}
+
+/**
+ * Opens an anomaly's scenario at an isolation level. Uses the authored scenario or variant for that level if there is
+ * one; otherwise the run has no stops and its captions are generated.
+ */
+export async function openAnomalyRun({ id }: AnomalyScenario, level: IsolationLevelColumn): Promise<Workspace> {
+  const origin = await loadScenario(id)
+  if (origin.knobs?.['level'] === level.level) {
+    const workspace = await openPreset(id)
+    // A user who comes from the table wants to watch the run, not attempt the goal.
+    updateLessonState(workspace, { wantsNarration: true })
+    return workspace
+  }
+  const variant = findLevelVariant(origin, level.level)
+  if (variant) return openPreset(id, variant.id)
+  const protocol = await loadProtocol(origin.protocol)
+  const title = strings.scenarioAt({ scenario: translate(origin.title), level: formatIsolationLevel(level) })
+  const run = createRun({ ...withIsolationLevel(origin, level.level), title, stops: [] }, protocol, origin)
+  return { origin, isPreset: true, protocol, player: createPlayer({ run, at: 0 }) }
+}
+
+/** Finds the variant that changes only the isolation level and the stops. */
+function findLevelVariant({ variants = [] }: Scenario, level: string) {
+  const wanted = JSON.stringify({ knobs: { level } })
+  return variants.find(({ patch }) => JSON.stringify({ ...patch, stops: undefined }) === wanted)
+}
+
+export function showAnomalyTable(): void {
+  setCollapsibleOpen('anomalies', true)
+  useUi.getState().openDrawer('library')
+}

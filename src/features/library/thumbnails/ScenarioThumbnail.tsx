@@ -1,0 +1,66 @@
+import { Suspense, memo, use, type CSSProperties } from 'react'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { readInlinedAsset } from '../../../ui/browser/inlined-asset.ts'
+import { useProgress } from '../../lesson/progress/store.ts'
+import { isScenarioDone } from '../completion.ts'
+import { strings } from '../strings.ts'
+import { thumbnailSize, type Thumbnail } from './thumbnail.ts'
+import './pictures.css'
+
+/** A scenario's framed thumbnail, with a check mark once the scenario is done. */
+export function ScenarioThumbnail({ id, className = '' }: { id: string; className?: string }) {
+  const done = useProgress(({ scenarios }) => isScenarioDone(id, scenarios[id]))
+  return (
+    <span className={`relative block aspect-[20/11] overflow-hidden rounded-card border border-line ${className}`}>
+      <Suspense>
+        <LoadedThumbnail id={id} />
+      </Suspense>
+      {done && (
+        <span className="absolute end-[4%] top-[6%] rounded-pill bg-committed p-0.5 text-bg">
+          <Icon name="check" size={16} />
+          <span className="sr-only">{strings.done()}</span>
+        </span>
+      )}
+    </span>
+  )
+}
+
+type Thumbnails = Readonly<Record<string, Thumbnail>>
+
+/** Loads the thumbnails from the single-file build's inlined assets, or else from `pictures.json`. */
+async function loadThumbnails(): Promise<Thumbnails> {
+  try {
+    const inlined = await readInlinedAsset<Thumbnails>('pictures')
+    if (inlined) return inlined
+    const response = await fetch('./pictures.json')
+    return response.ok ? ((await response.json()) as Thumbnails) : {}
+  } catch {
+    return {}
+  }
+}
+const thumbnails = loadThumbnails()
+
+/** The stage at the scenario's first question. Decorative, so it is hidden from screen readers. */
+const LoadedThumbnail = ({ id }: { id: string }) => <ThumbnailSvg thumbnail={use(thumbnails)[id]} />
+
+/** Renders a thumbnail. Each inserts its markup in a separate task, to keep the page responsive. */
+export const ThumbnailSvg = memo(function ThumbnailSvg({ thumbnail }: { thumbnail: Thumbnail | undefined }) {
+  if (!thumbnail) return null
+  const { markup, unit, small } = thumbnail
+  const style = { '--u': unit, '--small': small } as CSSProperties
+  return (
+    <svg
+      aria-hidden="true"
+      className="stage small-picture"
+      data-resting=""
+      viewBox={`0 0 ${thumbnailSize.width} ${thumbnailSize.height}`}
+      style={style}
+      ref={(svg) => {
+        const timer = setTimeout(() => {
+          if (svg) svg.innerHTML = markup
+        })
+        return () => clearTimeout(timer)
+      }}
+    />
+  )
+})
