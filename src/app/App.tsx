@@ -3,7 +3,7 @@ import { translate } from '../lib/i18n.ts'
 import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
 import { Header } from './header/Header.tsx'
 import { useClassroomRole } from '../features/classroom/room-config.ts'
-import { showLogs, useLogs } from '../features/log-view/show.ts'
+import { showLogs, useLogOrder } from '../features/log-view/log-view-state.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '../ui/components/error-boundary/ErrorBoundary.tsx'
 import { openerOf } from './opener.ts'
@@ -25,7 +25,7 @@ import { strings } from '../ui/strings.ts'
 // What the first paint can do without comes right after it, or when it is asked for.
 const Inspector = lazyComponent(() => import('../features/inspector/Inspector.tsx'), 'Inspector')
 const NoticeBar = lazyComponent(() => import('../ui/notifications/NoticeBar.tsx'), 'NoticeBar')
-const LogsOnly = lazyComponent(() => import('../features/log-view/LogsOnly.tsx'), 'LogsOnly')
+const LogsOnly = lazyComponent(() => import('../features/log-view/LogView.tsx'), 'LogView')
 const Compare = lazyComponent(() => import('../features/runs/compare/Compare.tsx'), 'Compare')
 const WithTheFix = lazyComponent(() => import('../features/runs/compare/WithTheFix.tsx'), 'WithTheFix')
 const WhoseTime = lazyComponent(() => import('../features/runs/compare/Compare.tsx'), 'WhoseTime')
@@ -148,7 +148,7 @@ export function App({ first }: { first: Workspace }) {
 
 function StageOrLogs() {
   const { player } = useWorkspace()
-  const by = useLogs()
+  const by = useLogOrder()
   if (by === null) return <Stage player={player} />
-  return <LogsOnly by={by} onSort={(order) => showLogs(player, order)} onClose={() => showLogs(player, null)} />
+  return <LogsOnly order={by} onSort={(order) => showLogs(player, order)} onClose={() => showLogs(player, null)} />
 }

@@ -5,7 +5,7 @@ import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { useUi, type DrawerId } from '../../ui/state/ui-store.ts'
 import { useOpener, usePlayer } from '../../ui/state/usePlayer.ts'
 import { brokerConfig, useClassroomRole } from '../../features/classroom/room-config.ts'
-import { toggleLogs, useLogs } from '../../features/log-view/show.ts'
+import { toggleLogs, useLogOrder } from '../../features/log-view/log-view-state.ts'
 import { enterWorkshop } from '../../features/workshop/enter.ts'
 import { strings } from '../../ui/header-strings.ts'
 
@@ -30,7 +30,7 @@ export function MoreMenu({ button, onClose }: MoreMenuProps) {
   const player = usePlayer()
   const opener = useOpener()
   const role = useClassroomRole((now) => now.role)
-  const hasLogs = useLogs() !== null
+  const hasLogs = useLogOrder() !== null
   const { openDrawer, setTheme, theme } = useUi()
   return (
     <Popover

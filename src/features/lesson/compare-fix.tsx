@@ -4,7 +4,7 @@ import { translate } from '../../lib/i18n.ts'
 import { isFixedVersion, getFixedRun, compareWithVariant } from '../../ui/state/variant-runs.ts'
 import { OpenerContext, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { showLogs, useLogs } from '../log-view/show.ts'
+import { showLogs, useLogOrder } from '../log-view/log-view-state.ts'
 import { strings as logStrings } from '../log-view/strings.ts'
 import { strings as transportStrings } from '../../ui/timeline/transport/strings.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -22,7 +22,7 @@ export function useScenarioFix(): Fix | undefined {
   const { beside } = usePlayerState()
   const isFullApp = use(OpenerContext) !== null
   const run = workspace.player.run()
-  const logOrder = useLogs()
+  const logOrder = useLogOrder()
   // For logs sorted by wall clock, the fix is to sort them in causal order.
   if (workspace.origin.logs && logOrder !== null && logOrder !== 'cause') {
     return { title: logStrings.byCause(), show: () => showLogs(workspace.player, 'cause') }
