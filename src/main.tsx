@@ -8,7 +8,7 @@ import { linkInside } from './features/saved-work/offline/linkInside.ts'
 import { compareWithShared, complain } from './features/share/open.ts'
 import { openRunOrLectureLink } from './features/lecture/open-any-link.ts'
 import { isTraceLink } from './features/trace-viewer/store.ts'
-import { visited } from './features/onboarding/visited.ts'
+import { visitedFlag } from './features/onboarding/visited.ts'
 import { openWorkshop } from './features/workshop/enter.ts'
 import { workshopAddress } from './features/workshop/address.ts'
 import { BaseErrorBoundary, FatalErrorPage } from './ui/components/error-boundary/ErrorBoundary.tsx'
@@ -32,7 +32,8 @@ async function openAddress(): Promise<Workspace> {
   const hasLink = hash.length > 1 && !isTraced
   const rung = workshopAddress.read()
   if (!hasLink && scenario === null && rung === null) {
-    const isNew = visited.read() === null && !isTraced && !query.has('room') && useUi.getState().theme !== 'projector'
+    const isNew =
+      visitedFlag.read() === null && !isTraced && !query.has('room') && useUi.getState().theme !== 'projector'
     if (!isNew && !query.has('welcome')) return openDefaultWorkspace()
     useUi.setState({ onboardingStep: 'stage' })
     return openWelcomeWorkspace()

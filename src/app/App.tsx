@@ -15,7 +15,7 @@ import { WIDE_SCREEN_QUERY, openInspector } from '../ui/state/inspector-actions.
 import { useUi } from '../ui/state/ui-store.ts'
 import { useTheme } from '../ui/state/theme.ts'
 import { TimelinePlace } from './TimelinePlace.tsx'
-import { visited } from '../features/onboarding/visited.ts'
+import { visitedFlag } from '../features/onboarding/visited.ts'
 import { isAuthoredRun } from '../core/engine/user-edits.ts'
 import { tickWhilePlaying } from '../ui/state/playback-clock.ts'
 import { OpenerContext, useWorkspace, WorkspaceContext } from '../ui/state/usePlayer.ts'
@@ -65,7 +65,7 @@ export function App({ first }: { first: Workspace }) {
   const opener = useMemo(() => openerOf(work, setWork), [work])
   useEffect(() => tickWhilePlaying(work.player), [work])
   useEffect(() => {
-    if (!isWelcoming) visited.write('yes')
+    if (!isWelcoming) visitedFlag.write('yes')
   }, [isWelcoming])
   const isComparing = useSyncExternalStore(work.player.subscribe, () => work.player.getState().beside !== undefined)
 

@@ -4,7 +4,7 @@ import { getUserEdits, isAuthoredRun } from '../../core/engine/user-edits.ts'
 import { msToMicros } from '../../core/engine/protocol.ts'
 import { chapterCovers } from '../../view-model/essay/chapter-covers.ts'
 import { welcomePartition, getWelcomeMessage, type WelcomeMessage } from '../../view-model/narration/welcome-tour.ts'
-import { strings as timeSays } from '../../ui/timeline/transport/strings.ts'
+import { strings as transportStrings } from '../../ui/timeline/transport/strings.ts'
 import { intervene } from '../../ui/state/intervene.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Logo } from '../../ui/components/Icon.tsx'
@@ -13,31 +13,31 @@ import { useOpener, usePlayer, usePlayerState, usePlayerSelector, useWorkspace }
 import { openDefaultWorkspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
 import { getUrlsFromLab } from '../book/urls.ts'
-import { strings as headerSays } from '../../ui/header-strings.ts'
+import { strings as headerStrings } from '../../ui/header-strings.ts'
 import { getFixedRun } from '../../ui/state/variant-runs.ts'
-import { accompany } from './reveal-ui.ts'
+import { startOnboarding } from './reveal-ui.ts'
 import { strings } from './strings.ts'
 import './welcome.css'
 
-/** The thread is drawn and the receipt torn before the run stands still. */
-const SEEN_MS = 900
-/** With the fix one write is seen to get its OK before the cut comes. */
-const BEFORE_CUT = msToMicros(2000)
+/** Delay before pausing playback, so that the stage's animations can finish. */
+const PAUSE_DELAY_MS = 900
+/** The fixed run starts this long before the partition, so that one write is acknowledged first. */
+const FIX_LEAD_TIME = msToMicros(2000)
 
-const useGreeting = () => usePlayerSelector((player) => getWelcomeMessage(player.run(), player.getState().moment))
+const useWelcomeMessage = () => usePlayerSelector((player) => getWelcomeMessage(player.run(), player.getState().moment))
 
-/** Is there until the whole page has arrived. */
-export function Accompanying() {
+/** Runs onboarding while mounted, which is until the full UI is shown. */
+export function OnboardingEffect() {
   const player = usePlayer()
-  useEffect(() => accompany(player), [player])
+  useEffect(() => startOnboarding(player), [player])
   return null
 }
 
-/** In the place of the header: the ways past the first ten seconds. */
+/** Header shown during onboarding, with links that skip it. */
 export function WelcomeHeader() {
   const player = usePlayer()
   const opener = useOpener()
-  // Whoever has broken something keeps that run.
+  // If the user has already intervened, keep that run.
   const skip = () =>
     isAuthoredRun(player.run().plan)
       ? void opener.workspace(openDefaultWorkspace)
@@ -45,11 +45,11 @@ export function WelcomeHeader() {
   return (
     <header className="page-header flex items-center gap-3 px-4 laptop:px-6">
       <Logo />
-      <h1 className="flex-1 text-18 font-bold">{headerSays.faultline()}</h1>
-      <nav aria-label={headerSays.page()} className="flex shrink-0 items-center gap-1">
-        <FirstEssay />
+      <h1 className="flex-1 text-18 font-bold">{headerStrings.faultline()}</h1>
+      <nav aria-label={headerStrings.page()} className="flex shrink-0 items-center gap-1">
+        <FirstEssayLink />
         <Button className="min-w-20 text-14" onClick={() => useUi.getState().openDrawer('library')}>
-          {headerSays.library()}
+          {headerStrings.library()}
         </Button>
         <Button className="min-w-16 text-14" onClick={skip}>
           {strings.skip()}
@@ -59,8 +59,7 @@ export function WelcomeHeader() {
   )
 }
 
-/** For those who read before they play. */
-function FirstEssay() {
+function FirstEssayLink() {
   const [cover] = chapterCovers
   if (!cover) return null
   return (
@@ -74,14 +73,14 @@ function FirstEssay() {
   )
 }
 
-const way = line().curve(curveNatural)(welcomePartition.along.map(([x, y]) => [x, 8 + y * 0.84])) ?? ''
+const hintPath = line().curve(curveNatural)(welcomePartition.along.map(([x, y]) => [x, 8 + y * 0.84])) ?? ''
 
-/** Over the stage: where to draw, and a finger that does it. */
-export function WhereToDraw() {
-  if (useGreeting()?.step !== 'invite') return null
+/** Stage overlay with an animated finger that shows where to draw the partition. */
+export function PartitionHint() {
+  if (useWelcomeMessage()?.step !== 'invite') return null
   return (
     <svg className="where-to-draw" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-      <path d={way} />
+      <path d={hintPath} />
       <g>
         <path d="M0,0h0" />
         <path d="M0,0h0" />
@@ -90,88 +89,94 @@ export function WhereToDraw() {
   )
 }
 
-/** Under the stage, in the largest type of the page: the story of one cut, and what can be done at each step of it. */
-export function Welcome() {
-  const work = useWorkspace()
-  const { player } = work
-  const greeting = useGreeting()
-  const step = greeting?.step
+/** Onboarding caption below the stage. Guides the user through one partition, with buttons for each step. */
+export function WelcomeCaption() {
+  const workspace = useWorkspace()
+  const { player } = workspace
+  const message = useWelcomeMessage()
+  const step = message?.step
   const [bet, setBet] = useState<'saidStay' | 'saidGo'>()
-  const band = useRef<HTMLElement>(null)
+  const section = useRef<HTMLElement>(null)
   const isPaused = usePlayerState().status === 'paused'
   if (bet && step !== 'healed' && step !== 'lost') setBet(undefined)
   useEffect(() => {
     if (step === undefined) useUi.setState({ onboardingStep: 'timeline' })
     if (step !== 'bet' && step !== 'lost' && step !== 'safe') return undefined
-    player.holdPlayback(SEEN_MS)
-    const timer = setTimeout(() => player.pause(), SEEN_MS)
+    player.holdPlayback(PAUSE_DELAY_MS)
+    const timer = setTimeout(() => player.pause(), PAUSE_DELAY_MS)
     return () => clearTimeout(timer)
   }, [step, player])
-  if (!greeting) return null
+  if (!message) return null
 
-  const offer = (label: string, look: 'outline' | 'filled', go: () => void) => (
+  const renderButton = (label: string, variant: 'outline' | 'filled', onPress: () => void) => (
     <Button
-      variant={look}
+      variant={variant}
       className="rounded-pill"
       onClick={() => {
-        // The button leaves with the sentence; Tab then leads to those that come.
-        band.current?.focus()
-        go()
+        // This button is about to unmount. Move the focus so that Tab reaches the next buttons.
+        section.current?.focus()
+        onPress()
       }}
     >
       {label}
     </Button>
   )
-  const heal = (said: typeof bet) => () => {
-    setBet(said)
+  const heal = (answer: typeof bet) => () => {
+    setBet(answer)
     intervene(player, { do: 'heal' })
   }
   const seeFix = () => {
-    const cutAt = msToMicros(getUserEdits(player.run().plan)[0]?.intervention.atMs ?? 0)
-    const fixed = getFixedRun(player.run(), work)
-    if (fixed) player.addRun(fixed, { title: timeSays.withFix(), kind: 'fix' })
-    player.seek(cutAt - BEFORE_CUT)
+    const partitionAt = msToMicros(getUserEdits(player.run().plan)[0]?.intervention.atMs ?? 0)
+    const fixed = getFixedRun(player.run(), workspace)
+    if (fixed) player.addRun(fixed, { title: transportStrings.withFix(), kind: 'fix' })
+    player.seek(partitionAt - FIX_LEAD_TIME)
     player.play()
   }
   const breakMore = () => {
     useUi.setState({ onboardingStep: 'tools' })
-    // A whole cluster again; Undo brings the cut back.
+    // Reset to a healthy cluster. Undo restores the partition.
     player.editScript([])
     player.play()
   }
-  const ways: Partial<Record<WelcomeMessage['step'], ReactNode>> = {
-    invite: offer(strings.drawForMe(), 'outline', () => intervene(player, welcomePartition)),
+  const buttons: Partial<Record<WelcomeMessage['step'], ReactNode>> = {
+    invite: renderButton(strings.drawForMe(), 'outline', () => intervene(player, welcomePartition)),
     bet: (
       <>
-        {offer(strings.stay({ count: greeting.count }), 'outline', heal('saidStay'))}
-        {offer(strings.go({ count: greeting.count }), 'outline', heal('saidGo'))}
+        {renderButton(strings.predictKept({ count: message.count }), 'outline', heal('saidStay'))}
+        {renderButton(strings.predictLost({ count: message.count }), 'outline', heal('saidGo'))}
       </>
     ),
     lost: (
       <>
-        {offer(strings.loseNone(), 'filled', seeFix)}
-        {offer(strings.breakMore(), 'outline', breakMore)}
+        {renderButton(strings.showFix(), 'filled', seeFix)}
+        {renderButton(strings.breakMore(), 'outline', breakMore)}
       </>
     ),
     safe: (
       <>
-        {offer(strings.lessons(), 'filled', () => useUi.getState().openDrawer('library'))}
-        {offer(strings.breakMore(), 'outline', breakMore)}
+        {renderButton(strings.lessons(), 'filled', () => useUi.getState().openDrawer('library'))}
+        {renderButton(strings.breakMore(), 'outline', breakMore)}
       </>
     ),
   }
   return (
-    <section ref={band} tabIndex={-1} aria-label={strings.welcome()} className="page-caption welcome" data-step={step}>
+    <section
+      ref={section}
+      tabIndex={-1}
+      aria-label={strings.welcome()}
+      className="page-caption welcome"
+      data-step={step}
+    >
       <output>
         <span key={step} className="welcome-text">
-          {greeting.text}
+          {message.text}
         </span>{' '}
         <span className="welcome-detail">
-          {greeting.detail} {step === 'lost' && bet && strings[bet]()}
+          {message.detail} {step === 'lost' && bet && strings[bet]()}
         </span>
       </output>
       <div key={step} className="welcome-ways">
-        {ways[greeting.step] ?? (isPaused && offer(strings.goOn(), 'filled', () => player.play()))}
+        {buttons[message.step] ?? (isPaused && renderButton(strings.resume(), 'filled', () => player.play()))}
       </div>
     </section>
   )

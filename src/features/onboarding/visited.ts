@@ -1,4 +1,4 @@
 import { webStorageItem } from '../../ui/browser/web-storage.ts'
 
-/** Whoever has broken something, or has seen the lab, is not welcomed again. The served page reads it too: `scripts/prerender.mjs`. */
-export const visited = webStorageItem('localStorage', 'faultline.visited')
+/** Set once the user has intervened or seen the full UI, to skip onboarding. The prerendered page also reads it. */
+export const visitedFlag = webStorageItem('localStorage', 'faultline.visited')
