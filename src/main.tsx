@@ -86,8 +86,8 @@ async function page(): Promise<ReactNode> {
   const query = new URLSearchParams(location.search)
   const lecture = query.get('speaker')
   if (lecture) {
-    const { Speaker } = await import('./features/presentation/speaker/Speaker.tsx')
-    return <Speaker lecture={lecture} />
+    const { SpeakerWindow: Speaker } = await import('./features/presentation/speaker/SpeakerWindow.tsx')
+    return <Speaker lectureId={lecture} />
   }
   const essay = query.get('essay')
   if (essay !== null) return (await import('./features/book/route.ts')).routeToEssay(essay)

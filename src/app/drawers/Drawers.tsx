@@ -1,7 +1,7 @@
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { CloseContext } from '../../ui/components/error-boundary/ErrorBoundary.tsx'
 import { useUi, type DrawerId } from '../../ui/state/ui-store.ts'
-import { beginTalk } from '../../features/presentation/speaker/talk-timer.ts'
+import { startTalkTimer } from '../../features/presentation/speaker/talk-timer.ts'
 import { useClassroomRole } from '../../features/classroom/room-config.ts'
 import type { SubmitFormProps } from '../../features/lecture/exercise/SubmitForm.tsx'
 
@@ -16,7 +16,7 @@ const LecturePage = lazyComponent<'LecturePage', { onStart: () => void }>(
   () => import('../../features/lecture/editor/LecturePage.tsx'),
   'LecturePage',
 )
-const Stops = lazyComponent(() => import('../../features/presentation/Stops.tsx'), 'Stops')
+const Stops = lazyComponent(() => import('../../features/presentation/StopsDrawer.tsx'), 'StopsDrawer')
 const SubmitForm = lazyComponent<'SubmitForm', SubmitFormProps>(
   () => import('../../features/lecture/exercise/SubmitForm.tsx'),
   'SubmitForm',
@@ -44,7 +44,7 @@ const drawers = {
   runs: <RunsPanel />,
   compare: <ComparePanel />,
   share: <Share />,
-  lecture: <LecturePage onStart={beginTalk} />,
+  lecture: <LecturePage onStart={startTalkTimer} />,
   stops: <Stops />,
   handIn: <SubmitDrawer />,
   room: <RoomPanel />,

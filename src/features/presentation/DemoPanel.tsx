@@ -16,9 +16,9 @@ import { useLink } from '../share/useLink.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { createRewoundWorkspace } from '../../ui/state/workspace-helpers.ts'
-import { openSpeaker } from './keys.ts'
+import { openSpeakerWindow } from './shortcuts.ts'
 
-/** For a lecturer: a title, where the run stops and what is said and asked there; then how it is given. */
+/** Lets a lecturer edit a demo's title and stops, then share or present it. */
 export function DemoPanel() {
   const player = usePlayer()
   usePlayerState()
@@ -34,35 +34,34 @@ export function DemoPanel() {
           <Button variant="filled" onClick={() => addStopHere(player)}>
             {strings.addHere()}
           </Button>
-          <Here />
+          <CurrentTime />
         </div>
         <StopList />
       </Section>
-      <Give />
+      <ShareDemo />
     </>
   )
 }
 
-function Here() {
+function CurrentTime() {
   const time = usePlayerSelector((player) => formatTime(player.getState().at, player.run().plan))
   return <span className="text-14 text-muted tabular-nums">{strings.at({ time })}</span>
 }
 
-/** The ways in which a demo leaves this page. */
-function Give() {
-  const work = useWorkspace()
-  const { player } = work
+function ShareDemo() {
+  const workspace = useWorkspace()
+  const { player } = workspace
   const run = player.run()
-  // oxlint-disable-next-line react-hooks/exhaustive-deps -- another run begins otherwise
-  const beginning = useMemo(() => createRewoundWorkspace(work), [work, run])
-  const made = useLink(beginning)
-  const bytes = made && 'link' in made ? bytesOf(addressOf(made.link)) : 0
+  // oxlint-disable-next-line react-hooks/exhaustive-deps -- the rewound workspace also depends on the run
+  const rewound = useMemo(() => createRewoundWorkspace(workspace), [workspace, run])
+  const result = useLink(rewound)
+  const bytes = result && 'link' in result ? bytesOf(addressOf(result.link)) : 0
   const tooLong = run.plan.scenario.stops?.length ? strings.tooLongWithStops : strings.tooLongForCode
   return (
     <Section title={strings.give()}>
       <p className="mb-2 text-14 text-muted">{strings.opensAtBeginning()}</p>
-      {made && 'link' in made && <LinkBox link={made.link} title={translate(run.plan.scenario.title)} />}
-      {made && 'problem' in made && <p className="text-14">{made.problem}</p>}
+      {result && 'link' in result && <LinkBox link={result.link} title={translate(run.plan.scenario.title)} />}
+      {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
       {bytes > addressBytesMax && <p className="mt-2 text-14">{tooLong({ bytes, most: addressBytesMax })}</p>}
       <div className="mt-3 flex flex-col items-start gap-2">
         <Button
@@ -74,10 +73,10 @@ function Give() {
         >
           {strings.showCode()}
         </Button>
-        <Button variant="outline" onClick={() => saveScenario(work)}>
+        <Button variant="outline" onClick={() => saveScenario(workspace)}>
           {strings.saveFile()}
         </Button>
-        <Button variant="filled" className="mt-2" onClick={() => give(work)}>
+        <Button variant="filled" className="mt-2" onClick={() => startDemo(workspace)}>
           {strings.giveIt()}
         </Button>
         <p className="text-14 text-muted">{strings.aboutGiving()}</p>
@@ -86,10 +85,10 @@ function Give() {
   )
 }
 
-/** What was answered while it was rehearsed is asked again. */
-function give({ player }: Workspace): void {
+/** Presents the demo from the start, discarding the answers given during rehearsal. */
+function startDemo({ player }: Workspace): void {
   player.seekToStart()
   player.setSession({ ...player.session(), answers: new Map(), stop: null, isPreparedDemo: true }, false)
   useUi.setState({ theme: 'projector', isInspectorOpen: false, toast: null })
-  openSpeaker()
+  openSpeakerWindow()
 }

@@ -1,41 +1,41 @@
 import { useEffect, useRef } from 'react'
 import { createWorkspaceSwitcher } from '../lecture/playback/navigate.ts'
-import { useInStep } from './speaker/WindowSync.ts'
+import { useWindowSync } from './speaker/WindowSync.ts'
 import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { ExternalContentBadge } from '../lecture/ExternalContentBadge.tsx'
-import { Pen } from './Pen.tsx'
+import { DrawingOverlay } from './DrawingOverlay.tsx'
 import { Spotlight } from './Spotlight.tsx'
-import { useHall, hall } from './state.ts'
+import { usePresentation, presentationStore } from './presentation-store.ts'
 import { StopNumber } from './StopNumber.tsx'
 import './presentation.css'
 import { Modal } from '../../ui/components/FullPageDialog.tsx'
 import { strings } from './strings.ts'
 
-const PlaceHere = lazyComponent(() => import('../lecture/playback/LectureMenu.tsx'), 'MainLectureMenu')
-const HallMenu = lazyComponent(() => import('./PresentationMenu.tsx'), 'PresentationMenu')
+const MainLectureMenu = lazyComponent(() => import('../lecture/playback/LectureMenu.tsx'), 'MainLectureMenu')
+const PresentationMenu = lazyComponent(() => import('./PresentationMenu.tsx'), 'PresentationMenu')
 
-/** What the audience's page has of a lecture: it is in step with the speaker's window, and what lies over it in a hall. */
+/** Renders the presentation overlays and keeps the audience window in sync with the speaker window. */
 export function PresentationLayer() {
-  const work = useWorkspace()
+  const workspace = useWorkspace()
   const opener = useOpener()
-  const { lecture, isDark, isSpotlit, isDrawing } = useHall((all) => all)
+  const { lectureId, isBlackedOut, isSpotlightOn, isDrawing } = usePresentation((state) => state)
   const isPresenting = useUi(({ theme }) => theme === 'projector')
-  useInStep(lecture, 'audience', work, createWorkspaceSwitcher(work, opener))
+  useWindowSync(lectureId, 'audience', workspace, createWorkspaceSwitcher(workspace, opener))
   return (
     <>
-      {isPresenting && <HallMenu />}
+      {isPresenting && <PresentationMenu />}
       {isPresenting && <Corner />}
-      {isSpotlit && <Spotlight />}
-      {isDrawing && <Pen />}
+      {isSpotlightOn && <Spotlight />}
+      {isDrawing && <DrawingOverlay />}
       <StopNumber />
-      {isDark && <BlackPage />}
+      {isBlackedOut && <Blackout />}
     </>
   )
 }
 
-/** The position in the lecture and the source of its text. Sets `--corner-width`, so that the page can keep its own labels clear. */
+/** Shows the position in the lecture and the source of its text. Sets `--corner-width` so that labels avoid it. */
 function Corner() {
   const corner = useRef<HTMLDivElement>(null)
   useEffect(() => {
@@ -51,24 +51,24 @@ function Corner() {
   }, [])
   return (
     <div ref={corner} className="hall-place flex min-h-11 items-center gap-3">
-      <PlaceHere />
+      <MainLectureMenu />
       <ExternalContentBadge />
     </div>
   )
 }
 
-const showAgain = () => hall.setState({ isDark: false })
+const endBlackout = () => presentationStore.setState({ isBlackedOut: false })
 
-/** Nothing to look at but the lecturer. What was there is out of reach until any key, click or touch. */
-const BlackPage = () => (
+/** A black screen that blocks the page until any key press, click or touch. */
+const Blackout = () => (
   <Modal
-    aria-label={strings.black()}
+    aria-label={strings.blackoutHint()}
     className="black-page"
-    onClose={showAgain}
-    onClick={showAgain}
+    onClose={endBlackout}
+    onClick={endBlackout}
     onKeyDown={(event) => {
       event.preventDefault()
-      if (!event.repeat) showAgain()
+      if (!event.repeat) endBlackout()
     }}
   />
 )

@@ -1,54 +1,54 @@
 import { useEffect } from 'react'
-import { Button as Opener, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
+import { Button as AriaButton, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { useStageMenu } from '../../ui/hooks/useStageMenu.ts'
 import { useUi, type DrawerId } from '../../ui/state/ui-store.ts'
-import { toggleDark, toggleDrawing, toggleSpotlight, openSpeaker } from './keys.ts'
+import { toggleBlackout, toggleDrawing, toggleSpotlight, openSpeakerWindow } from './shortcuts.ts'
 import { strings } from './strings.ts'
 import '../../ui/components/stage-menu.css'
 
-interface Entry {
+interface MenuEntry {
   readonly title: () => string
   readonly key?: string
-  readonly go: () => void
+  readonly action: () => void
 }
 
-const opening = (drawer: DrawerId) => () => useUi.getState().openDrawer(drawer)
+const drawerAction = (drawer: DrawerId) => () => useUi.getState().openDrawer(drawer)
 
-const forTheHall: readonly Entry[] = [
-  { title: strings.room, go: opening('room') },
-  { title: strings.code, key: 'E', go: opening('qr') },
-  { title: strings.blackPage, key: 'B', go: toggleDark },
-  { title: strings.spotlight, key: 'O', go: toggleSpotlight },
-  { title: strings.draw, key: 'Shift + D', go: toggleDrawing },
-  // The style sheet alone needs to know.
-  { title: strings.colours, go: () => document.documentElement.toggleAttribute('data-dim') },
-  { title: strings.speakerWindow, key: 'Shift + S', go: openSpeaker },
+const presentationEntries: readonly MenuEntry[] = [
+  { title: strings.liveVoting, action: drawerAction('room') },
+  { title: strings.qrCode, key: 'E', action: drawerAction('qr') },
+  { title: strings.blackout, key: 'B', action: toggleBlackout },
+  { title: strings.spotlight, key: 'O', action: toggleSpotlight },
+  { title: strings.draw, key: 'Shift + D', action: toggleDrawing },
+  // Only the style sheet reads this attribute, so it needs no state.
+  { title: strings.colours, action: () => document.documentElement.toggleAttribute('data-dim') },
+  { title: strings.speakerWindow, key: 'Shift + S', action: openSpeakerWindow },
 ]
 
-const other: readonly Entry[] = [
-  { title: strings.stopsAndDemo, go: opening('stops') },
-  { title: strings.library, go: opening('library') },
-  { title: strings.share, go: opening('share') },
-  { title: strings.manyRuns, go: opening('many') },
-  { title: strings.saved, go: opening('saved') },
-  { title: strings.runs, key: 'R', go: opening('runs') },
+const appEntries: readonly MenuEntry[] = [
+  { title: strings.stopsAndDemo, action: drawerAction('stops') },
+  { title: strings.library, action: drawerAction('library') },
+  { title: strings.share, action: drawerAction('share') },
+  { title: strings.manyRuns, action: drawerAction('many') },
+  { title: strings.saved, action: drawerAction('saved') },
+  { title: strings.runs, key: 'R', action: drawerAction('runs') },
   {
-    title: strings.details,
+    title: strings.inspector,
     key: 'I',
-    go: () => useUi.setState(({ isInspectorOpen: hasDetails }) => ({ isInspectorOpen: !hasDetails })),
+    action: () => useUi.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
   },
-  { title: strings.help, key: '?', go: opening('help') },
-  { title: strings.end, go: () => useUi.getState().setTheme('system') },
+  { title: strings.help, key: '?', action: drawerAction('help') },
+  { title: strings.end, action: () => useUi.getState().setTheme('system') },
 ]
 
-/** All that a presentation has by key, for the mouse: it has no header. */
+/** A menu of the presentation's commands for mouse users, because presentation mode hides the header. */
 export function PresentationMenu() {
-  const { isOpen, setOpen, wrapperRef: box, choose } = useStageMenu()
+  const { isOpen, setOpen, wrapperRef, choose } = useStageMenu()
   useEffect(
     () => () => {
       document.documentElement.removeAttribute('data-dim')
-      // Where it began, once that is there again.
+      // Return the focus to the button that started the presentation, once the header is rendered again.
       requestAnimationFrame(() =>
         document.querySelector<HTMLElement>('.page-header button[aria-pressed=false]:last-of-type')?.focus(),
       )
@@ -56,19 +56,19 @@ export function PresentationMenu() {
     [],
   )
   return (
-    <div ref={box} className="hall-menu">
+    <div ref={wrapperRef} className="hall-menu">
       <MenuTrigger isOpen={isOpen} onOpenChange={setOpen}>
-        <Opener aria-label={strings.menu()}>
+        <AriaButton aria-label={strings.menu()}>
           <Icon name="more" size={28} />
-        </Opener>
+        </AriaButton>
         <Popover placement="bottom start" className="hall-list">
           <Menu aria-label={strings.menu()} className="outline-none">
-            {forTheHall.map((entry) => (
-              <Item key={entry.title()} entry={entry} onAction={choose(entry.go)} />
+            {presentationEntries.map((entry) => (
+              <Item key={entry.title()} entry={entry} onAction={choose(entry.action)} />
             ))}
             <Separator className="my-1 border-t border-line" />
-            {other.map((entry) => (
-              <Item key={entry.title()} entry={entry} onAction={choose(entry.go)} />
+            {appEntries.map((entry) => (
+              <Item key={entry.title()} entry={entry} onAction={choose(entry.action)} />
             ))}
           </Menu>
         </Popover>
@@ -77,7 +77,7 @@ export function PresentationMenu() {
   )
 }
 
-const Item = ({ entry: { title, key }, onAction }: { entry: Entry; onAction: () => void }) => (
+const Item = ({ entry: { title, key }, onAction }: { entry: MenuEntry; onAction: () => void }) => (
   <MenuItem textValue={title()} onAction={onAction} className="hall-item">
     {title()}
     {key !== undefined && (

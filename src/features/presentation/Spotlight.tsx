@@ -1,11 +1,11 @@
 import { useEffect, useId, useRef, useState } from 'react'
 import { useDismiss } from '../../ui/hooks/useDismiss.ts'
 import { getElementTarget } from '../../ui/stage/input/hit-test.ts'
-import { hall } from './state.ts'
+import { presentationStore } from './presentation-store.ts'
 import { strings } from './strings.ts'
 import { getFocusedOrSelectedNode } from '../../ui/stage/input/focused-node.ts'
 
-const LOOK_EVERY_MS = 100
+const POLL_INTERVAL_MS = 100
 const MARGIN = 12
 
 interface Box {
@@ -15,91 +15,91 @@ interface Box {
   readonly height: number
 }
 
-interface Light {
+interface Cutout {
   readonly disc: Box
-  /** What the node stores, beside it. */
-  readonly store: Box
+  /** The bounds of the node's collections, drawn beside it. */
+  readonly collections: Box
 }
 
-interface Lit {
+interface SpotlightTarget {
   readonly node: string
-  /** One a stage. */
-  readonly lights: readonly Light[]
+  /** One cutout per stage. */
+  readonly cutouts: readonly Cutout[]
 }
 
-/** Dims the page but for the chosen node, wherever that is just now; when another one is chosen, the light moves there. */
+/** Dims the page except for the focused or selected node, and follows that node as it moves. */
 export function Spotlight() {
-  const [lit, setLit] = useState<Lit>()
+  const [target, setTarget] = useState<SpotlightTarget>()
   const box = useRef<HTMLDivElement>(null)
   const mask = useId()
-  useDismiss(box, true, () => hall.setState({ isSpotlit: false }), true)
+  useDismiss(box, true, () => presentationStore.setState({ isSpotlightOn: false }), true)
   useEffect(() => {
-    const look = () =>
-      setLit((before) => {
-        const now = litBy(getFocusedOrSelectedNode()?.id) ?? before
-        return JSON.stringify(now) === JSON.stringify(before) ? before : now
+    const update = () =>
+      setTarget((previous) => {
+        const next = measureNode(getFocusedOrSelectedNode()?.id) ?? previous
+        return JSON.stringify(next) === JSON.stringify(previous) ? previous : next
       })
-    look()
-    const timer = setInterval(look, LOOK_EVERY_MS)
+    update()
+    const timer = setInterval(update, POLL_INTERVAL_MS)
     return () => clearInterval(timer)
   }, [])
   return (
     <div ref={box} className="pointer-events-none fixed inset-0 z-20">
-      {!lit && (
+      {!target && (
         <output className="absolute inset-x-0 top-3 mx-auto w-fit rounded-card bg-ink px-4 py-2 text-14 text-bg">
           {strings.chooseNode()}
         </output>
       )}
-      {lit && (
+      {target && (
         <>
           <svg aria-hidden="true" className="size-full">
             <mask id={mask}>
               <rect width="100%" height="100%" fill="white" />
-              {lit.lights.map(({ disc, store }) => (
+              {target.cutouts.map(({ disc, collections }) => (
                 <g key={`${disc.x},${disc.y}`}>
                   <circle
                     cx={disc.x + disc.width / 2}
                     cy={disc.y + disc.height / 2}
                     r={Math.max(disc.width, disc.height) / 2 + MARGIN}
                   />
-                  {store.width > 0 && <rect {...widened(store)} rx={MARGIN} />}
+                  {collections.width > 0 && <rect {...withMargin(collections)} rx={MARGIN} />}
                 </g>
               ))}
             </mask>
             <rect className="spotlight" width="100%" height="100%" mask={`url(#${mask})`} />
           </svg>
-          <output className="sr-only">{strings.lit({ node: lit.node })}</output>
+          <output className="sr-only">{strings.spotlightOn({ node: target.node })}</output>
         </>
       )}
     </div>
   )
 }
 
-const widened = ({ x, y, width, height }: Box): Box => ({
+const withMargin = ({ x, y, width, height }: Box): Box => ({
   x: x - MARGIN,
   y: y - MARGIN,
   width: width + 2 * MARGIN,
   height: height + 2 * MARGIN,
 })
 
-/** In whole pixels, so that nothing is drawn again for less. */
+/** Rounds to whole pixels, so that subpixel changes cause no re-render. */
 function boxOf(element: Element | null): Box {
   const { x, y, width, height } = element?.getBoundingClientRect() ?? new DOMRect()
   return { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height) }
 }
 
-function litBy(id: string | undefined): Lit | undefined {
+function measureNode(id: string | undefined): SpotlightTarget | undefined {
   const elements = [...document.querySelectorAll('.stage .node')].filter((element) => {
-    const thing = getElementTarget(element)
-    return thing?.kind === 'node' && thing.id === id
+    const elementTarget = getElementTarget(element)
+    return elementTarget?.kind === 'node' && elementTarget.id === id
   })
   const name = elements[0]?.querySelector('.name')?.textContent
   if (elements.length === 0) return undefined
-  const lights = elements.map((element) => {
-    // It is drawn under the packets, and moved to the same place as its node.
-    const place = element.getAttribute('transform') ?? ''
-    const store = element.closest('.stage')?.querySelector(`.store[transform="${place}"]`) ?? null
-    return { disc: boxOf(element), store: boxOf(store) }
+  const cutouts = elements.map((element) => {
+    // The collections are in another layer, below the packets, but have the same transform as their node.
+    const transform = element.getAttribute('transform') ?? ''
+    const collections = element.closest('.stage')?.querySelector(`.store[transform="${transform}"]`) ?? null
+    return { disc: boxOf(element), collections: boxOf(collections) }
   })
-  return { node: name ?? String(id), lights }
+  return { node: name ?? String(id), cutouts }
 }

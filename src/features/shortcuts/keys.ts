@@ -3,7 +3,7 @@ import { intervene } from '../../ui/state/intervene.ts'
 import { toggleCompare } from '../runs/compare/pair.ts'
 import { addStopHere } from '../stop-editor/store.ts'
 import { toggleLogs } from '../log-view/log-view-state.ts'
-import { hallKeys } from '../presentation/keys.ts'
+import { presentationKeys } from '../presentation/shortcuts.ts'
 import { toggleTimeView } from '../../ui/timeline/views/TimeViewSwitch.tsx'
 import { getMenuActions } from '../../ui/stage/input/get-menu-actions.ts'
 import { listenForShortcuts, controlHandlesKey, isTextField } from '../../ui/browser/keyboard-shortcuts.ts'
@@ -63,7 +63,7 @@ const letters: Readonly<Record<string, Handler>> = {
     player.loop(null)
     useUi.getState().showToast({ text: strings.loopCleared() })
   },
-  ...hallKeys,
+  ...presentationKeys,
   ...Object.fromEntries(
     faultTools.map((tool) => [toolShortcuts[tool], (player: Player) => activateTool(player, tool)]),
   ),

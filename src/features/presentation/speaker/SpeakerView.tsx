@@ -11,46 +11,46 @@ import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { Stage } from '../../../ui/stage/Stage.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { AboutKeys } from './SpeakerControls.tsx'
+import { SpeakerKeyHelp } from './SpeakerControls.tsx'
 import { strings } from './strings.ts'
 import type { Stop } from '../../../core/engine/scenario.ts'
 import type { StopAnswer } from '../../../runtime/player/session.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 
-const Sides = lazyComponent(() => import('../../runs/compare/Sides.tsx'), 'Sides')
+const CompareSides = lazyComponent(() => import('../../runs/compare/Sides.tsx'), 'Sides')
 
-/** What is shown now, what comes next, and what there is to say about it. */
+/** Shows the current stage, a preview of the next stop, and the speaker notes. */
 export function SpeakerView() {
   const player = usePlayer()
   const { stop, beside } = usePlayerState()
   const run = player.run()
-  const halts = useMemo(() => locateAllStops(run), [run])
+  const stops = useMemo(() => locateAllStops(run), [run])
   const next = usePlayerSelector(() => {
     const { moment } = player.getState()
-    return halts.findIndex((halt) => halt === findAdjacentStop(halts, 1, moment, stop?.index))
+    return stops.findIndex((candidate) => candidate === findAdjacentStop(stops, 1, moment, stop?.index))
   })
-  const shown = halts.findIndex(({ index }) => index === stop?.index)
-  const count = halts.length
+  const current = stops.findIndex(({ index }) => index === stop?.index)
+  const count = stops.length
   return (
     <>
       <section aria-labelledby="speaker-now" className="speaker-now">
         <h2 id="speaker-now" className="speaker-heading">
-          {stop ? strings.shownStop({ number: shown + 1, count }) : strings.now()}
+          {stop ? strings.currentStop({ number: current + 1, count }) : strings.now()}
         </h2>
         <div inert className="speaker-stage">
-          {beside ? <Sides /> : <Stage player={player} />}
+          {beside ? <CompareSides /> : <Stage player={player} />}
         </div>
         <div className="speaker-text">{stop ? <StopCard stop={stop.stop} answer={stop.answer} /> : <Caption />}</div>
       </section>
       <section aria-labelledby="speaker-next" className="speaker-next">
-        <Next run={run} halt={halts[next]} number={next + 1} count={count} />
+        <NextStop run={run} located={stops[next]} number={next + 1} count={count} />
       </section>
       <section aria-labelledby="speaker-notes" className="speaker-notes">
         <h2 id="speaker-notes" className="speaker-heading">
           {strings.notes()}
         </h2>
         <Notes run={run} />
-        <AboutKeys />
+        <SpeakerKeyHelp />
       </section>
     </>
   )
@@ -67,43 +67,43 @@ function Caption() {
   )
 }
 
-interface NextProps {
+interface NextStopProps {
   readonly run: Run
-  readonly halt: LocatedStop | undefined
+  readonly located: LocatedStop | undefined
   readonly number: number
   readonly count: number
 }
 
-function Next({ run, halt, number, count }: NextProps) {
+function NextStop({ run, located, number, count }: NextStopProps) {
   return (
     <>
       <h2 id="speaker-next" className="speaker-heading">
-        {halt ? strings.next({ number, count }) : strings.noNext()}
-        {halt && (
-          <span className="ms-auto font-normal">{strings.at({ time: formatTime(halt.moment.at, run.plan) })}</span>
+        {located ? strings.next({ number, count }) : strings.noNext()}
+        {located && (
+          <span className="ms-auto font-normal">{strings.at({ time: formatTime(located.moment.at, run.plan) })}</span>
         )}
       </h2>
-      {halt ? (
+      {located ? (
         <>
           <div inert className="speaker-stage">
-            <StillAt run={run} number={number} />
+            <StopPreview run={run} number={number} />
           </div>
-          <StopCard stop={halt.stop} />
+          <StopCard stop={located.stop} />
         </>
       ) : (
-        <p>{isAuthoredRun(run.plan) || count > 0 ? strings.noMoreStops() : strings.notAsTold()}</p>
+        <p>{isAuthoredRun(run.plan) || count > 0 ? strings.noMoreStops() : strings.runWasEdited()}</p>
       )}
     </>
   )
 }
 
-/** The same run, stood still at a stop by a player of its own. */
-function StillAt({ run, number }: { run: Run; number: number }) {
+/** Shows the run paused at a stop, using a separate player. */
+function StopPreview({ run, number }: { run: Run; number: number }) {
   const player = useMemo(() => {
-    const still = createPlayer({ run, at: 0 })
-    const there = jumpToStop(still.session(), number)
-    if (there) still.setSession(there, false)
-    return still
+    const preview = createPlayer({ run, at: 0 })
+    const session = jumpToStop(preview.session(), number)
+    if (session) preview.setSession(session, false)
+    return preview
   }, [run, number])
   return <Stage player={player} />
 }
@@ -111,13 +111,13 @@ function StillAt({ run, number }: { run: Run; number: number }) {
 function Notes({ run }: { run: Run }) {
   const { lesson } = run.plan.scenario
   const notes = isAuthoredRun(run.plan) ? lesson?.notes : undefined
-  const own = useLecturePosition(({ lecture, part }) => lecture?.parts[part]?.note)
+  const partNote = useLecturePosition(({ lecture, part }) => lecture?.parts[part]?.note)
   return (
     <div className="flex flex-col gap-3">
-      {own !== undefined && (
-        <p className="border-s-4 border-ink ps-3 text-18 leading-relaxed whitespace-pre-line">{own}</p>
+      {partNote !== undefined && (
+        <p className="border-s-4 border-ink ps-3 text-18 leading-relaxed whitespace-pre-line">{partNote}</p>
       )}
-      {(notes !== undefined || own === undefined) && (
+      {(notes !== undefined || partNote === undefined) && (
         <p className="text-18 leading-relaxed">{notes === undefined ? strings.noNotes() : translate(notes)}</p>
       )}
       {lesson && <p className="text-14 text-muted">{strings.principle({ principle: translate(lesson.principle) })}</p>}
@@ -125,7 +125,7 @@ function Notes({ run }: { run: Run }) {
   )
 }
 
-/** A stop as the lecturer needs it: with its right answer, the reason and a note, before anybody has been asked. */
+/** Shows a stop to the lecturer, including the correct answer, its explanation and the private note. */
 function StopCard({ stop, answer }: { stop: Stop; answer?: StopAnswer | undefined }) {
   const { say, ask, options = [], because, note } = stop
   return (
@@ -148,7 +148,7 @@ function StopCard({ stop, answer }: { stop: Stop; answer?: StopAnswer | undefine
             >
               <span className="mt-0.5 size-5 shrink-0 text-committed">{option.right && <Icon name="check" />}</span>
               <span className="flex-1">{translate(option.say)}</span>
-              {answer === index && <span className="text-14 text-muted">{strings.youSaid()}</span>}
+              {answer === index && <span className="text-14 text-muted">{strings.chosen()}</span>}
               {option.right && <span className="text-14 text-committed">{strings.right()}</span>}
             </li>
           ))}

@@ -1,69 +1,69 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { createHall } from '../state.ts'
+import { createPresentationStore } from '../presentation-store.ts'
 import { packWork } from '../../saved-work/pack.ts'
 import { openWork } from '../../saved-work/unpack.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { openDefaultWorkspace, openPreset, type Workspace } from '../../../ui/state/workspace.ts'
 import { WindowSync } from './WindowSync.ts'
-import type { Message, Role, Channel } from './messages.ts'
+import type { SyncMessage, WindowRole, SyncChannel } from './sync-messages.ts'
 
-type Hear = (data: unknown) => void
+type Listener = (data: unknown) => void
 
-/** Windows of one browser: whatever one says, all others hear a little later, in order. */
-class Air {
-  private readonly hearers = new Set<Hear>()
-  readonly said: Message[] = []
-  readonly open = (hear: Hear): Channel => {
-    this.hearers.add(hear)
+/** An in-memory `BroadcastChannel`: delivers each message to all other windows, asynchronously and in order. */
+class FakeBus {
+  private readonly listeners = new Set<Listener>()
+  readonly sent: SyncMessage[] = []
+  readonly open = (listener: Listener): SyncChannel => {
+    this.listeners.add(listener)
     return {
       send: (message) => {
-        this.said.push(message)
-        const others = [...this.hearers].filter((one) => one !== hear)
-        queueMicrotask(() => others.forEach((one) => this.hearers.has(one) && one(structuredClone(message))))
+        this.sent.push(message)
+        const others = [...this.listeners].filter((other) => other !== listener)
+        queueMicrotask(() => others.forEach((other) => this.listeners.has(other) && other(structuredClone(message))))
       },
-      close: () => this.hearers.delete(hear),
+      close: () => this.listeners.delete(listener),
     }
   }
 }
 
-class Page {
-  readonly hall = createHall('tuesday')
-  readonly inStep: WindowSync
+class TestWindow {
+  readonly store = createPresentationStore('tuesday')
+  readonly sync: WindowSync
   readonly leave: () => void
-  /** The part of a lecture that each piece of work is. */
+  /** The lecture part that each workspace belongs to. */
   readonly parts = new Map<Workspace, number>()
-  work: Workspace | undefined
-  private let: () => void = () => undefined
+  workspace: Workspace | undefined
+  private detach: () => void = () => undefined
 
-  constructor(air: Air, role: Role, work?: Workspace) {
-    const course = {
+  constructor(bus: FakeBus, role: WindowRole, workspace?: Workspace) {
+    const positionSync = {
       read: (shown: Workspace) => {
         const part = this.parts.get(shown)
         return part === undefined ? undefined : { part, lecture: 'Tuesday' }
       },
       apply: (shown: Workspace, { part }: { part: number }) => void this.parts.set(shown, part),
     }
-    this.inStep = new WindowSync({ role, hall: this.hall, course, put: (other) => this.show(other) })
-    const leave = this.inStep.takePart(air.open)
-    if (work) this.show(work)
+    this.sync = new WindowSync({ role, store: this.store, positionSync, showWorkspace: (other) => this.show(other) })
+    const leave = this.sync.connect(bus.open)
+    if (workspace) this.show(workspace)
     this.leave = () => {
       leave()
-      this.let()
+      this.detach()
     }
   }
 
-  show(work: Workspace): void {
-    this.let()
-    this.work = work
-    this.let = this.inStep.hold(work)
+  show(workspace: Workspace): void {
+    this.detach()
+    this.workspace = workspace
+    this.detach = this.sync.attach(workspace)
   }
 
   get player() {
-    if (!this.work) throw new Error('nothing is shown yet')
-    return this.work.player
+    if (!this.workspace) throw new Error('nothing is shown yet')
+    return this.workspace.player
   }
 
-  /** What people see of it. */
+  /** The player state that is visible to users. */
   get shown() {
     const { status, at, moment, speed, stop, runs, shown, beside, loop } = this.player.getState()
     const scripts = runs.map(({ run }) => run.plan.script)
@@ -71,267 +71,267 @@ class Page {
   }
 }
 
-/** Until all has been said: links are made and opened meanwhile. */
-const within5s = (holds: () => void) => vi.waitFor(holds, { timeout: 5000, interval: 5 })
-const settled = () => new Promise((resolve) => setTimeout(resolve, 30))
+/** Retries an assertion for up to 5 s, because workspaces are packed and restored asynchronously. */
+const eventually = (assertion: () => void) => vi.waitFor(assertion, { timeout: 5000, interval: 5 })
+const settle = () => new Promise((resolve) => setTimeout(resolve, 30))
 
-let air: Air
-let pages: Page[]
-const page = (role: Role, work?: Workspace): Page => {
-  const one = new Page(air, role, work)
-  pages.push(one)
-  return one
+let bus: FakeBus
+let windows: TestWindow[]
+const openWindow = (role: WindowRole, workspace?: Workspace): TestWindow => {
+  const created = new TestWindow(bus, role, workspace)
+  windows.push(created)
+  return created
 }
-async function lecture() {
-  const audience = page('audience', await openDefaultWorkspace())
-  const speaker = page('speaker')
-  await within5s(() => expect(speaker.work).toBeDefined())
+async function startLecture() {
+  const audience = openWindow('audience', await openDefaultWorkspace())
+  const speaker = openWindow('speaker')
+  await eventually(() => expect(speaker.workspace).toBeDefined())
   return { audience, speaker }
 }
 
 beforeEach(() => {
-  air = new Air()
-  pages = []
+  bus = new FakeBus()
+  windows = []
 })
-afterEach(() => pages.forEach((one) => one.leave()))
+afterEach(() => windows.forEach((win) => win.leave()))
 
 describe('two windows', () => {
-  test('the one that comes is shown what the other shows, faults included', async () => {
-    const work = await openDefaultWorkspace()
-    work.player.seek(2_000_000)
-    work.player.intervene({ do: 'crash', node: 'n2' })
-    const audience = page('audience', work)
-    const speaker = page('speaker')
-    await within5s(() => expect(speaker.shown).toEqual(audience.shown))
+  test('a joining window receives the current run, including faults', async () => {
+    const workspace = await openDefaultWorkspace()
+    workspace.player.seek(2_000_000)
+    workspace.player.intervene({ do: 'crash', node: 'n2' })
+    const audience = openWindow('audience', workspace)
+    const speaker = openWindow('speaker')
+    await eventually(() => expect(speaker.shown).toEqual(audience.shown))
     expect(speaker.shown.scripts[0]).toContainEqual({ atMs: 2000, do: 'crash', node: 'n2' })
   })
 
-  test('both are in the same part of a lecture, whoever goes on to it', async () => {
-    const { audience, speaker } = await lecture()
+  test('syncs the current lecture part', async () => {
+    const { audience, speaker } = await startLecture()
     const next = await openPreset('A1')
     speaker.parts.set(next, 1)
     speaker.show(next)
-    await within5s(() => expect(audience.work?.origin.id).toBe('A1'))
-    expect(audience.work && audience.parts.get(audience.work)).toBe(1)
+    await eventually(() => expect(audience.workspace?.origin.id).toBe('A1'))
+    expect(audience.workspace && audience.parts.get(audience.workspace)).toBe(1)
   })
 
-  test('a step in either is a step in both', async () => {
-    const { audience, speaker } = await lecture()
+  test('syncs steps between stops in both directions', async () => {
+    const { audience, speaker } = await startLecture()
     speaker.player.stepStop(1)
-    await settled()
+    await settle()
     expect(audience.shown).toMatchObject({ status: 'asking', at: 4_000_000, stop: { index: 0 } })
     audience.player.stepStop(1)
-    await settled()
+    await settle()
     expect(speaker.shown).toEqual(audience.shown)
     expect(speaker.shown).toMatchObject({ status: 'paused', stop: { index: 0, answer: 'skip' } })
   })
 
-  test('an answer in the one counts in the other', async () => {
-    const { audience, speaker } = await lecture()
+  test('syncs the answer to a question', async () => {
+    const { audience, speaker } = await startLecture()
     speaker.player.stepStop(1)
-    await settled()
+    await settle()
     audience.player.answer(1)
-    await settled()
+    await settle()
     expect(speaker.shown).toMatchObject({ status: 'paused', stop: { answer: 1 } })
   })
 
-  test('a fault makes the other one show the run that has it, at the same moment', async () => {
-    const { audience, speaker } = await lecture()
+  test('syncs an injected fault and the playhead', async () => {
+    const { audience, speaker } = await startLecture()
     audience.player.seek(1_000_000)
     audience.player.intervene({ do: 'crash', node: 'n3' })
-    await within5s(() => expect(speaker.shown).toEqual(audience.shown))
+    await eventually(() => expect(speaker.shown).toEqual(audience.shown))
     expect(speaker.shown.scripts[0]?.length).toBeGreaterThan(0)
   })
 
-  test('a black page in the one is black in the other', async () => {
-    const { audience, speaker } = await lecture()
-    speaker.hall.setState({ isDark: true })
-    await settled()
-    expect(audience.hall.getState().isDark).toBe(true)
+  test('syncs the blackout', async () => {
+    const { audience, speaker } = await startLecture()
+    speaker.store.setState({ isBlackedOut: true })
+    await settle()
+    expect(audience.store.getState().isBlackedOut).toBe(true)
   })
 
-  test('two runs that are compared in the one are compared in the other, whichever side acts go to', async () => {
-    const { audience, speaker } = await lecture()
+  test('syncs a comparison of two runs and which of them is active', async () => {
+    const { audience, speaker } = await startLecture()
     audience.player.setNarration('none')
     audience.player.seek(3_000_000)
     audience.player.seek(1_000_000)
     audience.player.intervene({ do: 'crash', node: 'n3' })
     audience.player.rename(1, 'Without S3')
     audience.player.compare(0)
-    await within5s(() => expect(speaker.shown).toEqual(audience.shown))
+    await eventually(() => expect(speaker.shown).toEqual(audience.shown))
     expect(speaker.shown.beside?.index).toBe(0)
     expect(speaker.player.getState().runs[1]).toMatchObject({ name: 'Without S3', forkedAt: 1_000_000 })
 
     speaker.player.show(0)
-    await settled()
+    await settle()
     expect(audience.shown).toMatchObject({ shown: 0, beside: { index: 1 } })
     speaker.player.compare(null)
-    await settled()
+    await settle()
     expect(audience.shown.beside).toBeUndefined()
-    // Nothing had to be sent again for that.
-    expect(air.said.at(-1)).not.toHaveProperty('work')
+    // The workspace was not sent again.
+    expect(bus.sent.at(-1)).not.toHaveProperty('work')
   })
 
-  test('a stretch that is looped in either is looped in both', async () => {
-    const { audience, speaker } = await lecture()
+  test('syncs the loop in both directions', async () => {
+    const { audience, speaker } = await startLecture()
     audience.player.loop({ from: 1_000_000, to: 2_000_000 })
-    await settled()
+    await settle()
     expect(speaker.shown.loop).toEqual({ from: 1_000_000, to: 2_000_000 })
     speaker.player.loop(null)
-    await settled()
+    await settle()
     expect(audience.shown.loop).toBeUndefined()
   })
 
-  test('a run that is too large for any link is there too', async () => {
-    const { audience, speaker } = await lecture()
+  test('syncs a run that is too large for a link', async () => {
+    const { audience, speaker } = await startLecture()
     const stops = Array.from({ length: 9000 }, (_, i) => ({
       when: 1,
       say: `a stop that says ${(i * 7919) % 9973} ${i * i}`,
     }))
     audience.player.annotate({ stops })
-    const link = await linkTo(audience.work as Workspace).then(
+    const link = await linkTo(audience.workspace as Workspace).then(
       () => 'a link',
       () => 'too large',
     )
     expect(link).toBe('too large')
-    await within5s(() => expect(speaker.player.run().plan.scenario.stops).toHaveLength(9000))
+    await eventually(() => expect(speaker.player.run().plan.scenario.stops).toHaveLength(9000))
     speaker.player.seek(700_000)
-    await settled()
+    await settle()
     expect(audience.shown).toEqual(speaker.shown)
   })
 
-  test('while they play, one that lags is moved, and one that is near is let be', async () => {
-    const { audience, speaker } = await lecture()
+  test('during playback, corrects a large drift and tolerates a small one', async () => {
+    const { audience, speaker } = await startLecture()
     speaker.player.play()
-    await settled()
+    await settle()
     for (let frame = 0; frame < 40; frame++) speaker.player.tick(20)
     audience.player.tick(750)
     const before = audience.player.getState().at
-    await within5s(() =>
-      expect(air.said.at(-1)).toMatchObject({ standing: { exactAt: speaker.player.session().exactAt } }),
+    await eventually(() =>
+      expect(bus.sent.at(-1)).toMatchObject({ standing: { exactAt: speaker.player.session().exactAt } }),
     )
     expect(audience.player.getState().at).toBe(before)
     for (let frame = 0; frame < 40; frame++) speaker.player.tick(20)
-    await within5s(() => expect(audience.player.getState().at).toBe(speaker.player.getState().at))
+    await eventually(() => expect(audience.player.getState().at).toBe(speaker.player.getState().at))
   })
 })
 
-describe('windows that go and come back', () => {
-  test('an audience that is opened again is shown the lecture, not what it opens on', async () => {
-    const { audience, speaker } = await lecture()
+describe('reconnecting windows', () => {
+  test('a reopened audience window shows the lecture instead of its default scenario', async () => {
+    const { audience, speaker } = await startLecture()
     audience.player.seek(1_000_000)
     audience.player.intervene({ do: 'crash', node: 'n3' })
-    await within5s(() => expect(speaker.shown).toEqual(audience.shown))
+    await eventually(() => expect(speaker.shown).toEqual(audience.shown))
     audience.leave()
-    await settled()
-    expect(speaker.inStep.countOf('audience')).toBe(0)
+    await settle()
+    expect(speaker.sync.countPeers('audience')).toBe(0)
     speaker.player.stepStop(1)
-    const again = page('audience', await openDefaultWorkspace())
-    await within5s(() => expect(again.shown).toEqual(speaker.shown))
-    expect(speaker.inStep.countOf('audience')).toBe(1)
+    const reopened = openWindow('audience', await openDefaultWorkspace())
+    await eventually(() => expect(reopened.shown).toEqual(speaker.shown))
+    expect(speaker.sync.countPeers('audience')).toBe(1)
   })
 
-  test('an audience that is loaded again keeps its own work, and is asked nothing', async () => {
-    const { audience, speaker } = await lecture()
+  test('a reloaded audience window keeps its restored workspace if that is identical', async () => {
+    const { audience, speaker } = await startLecture()
     audience.player.seek(1_000_000)
     audience.player.intervene({ do: 'crash', node: 'n3' })
-    await within5s(() => expect(speaker.shown).toEqual(audience.shown))
-    const file = packWork(audience.work as Workspace)
+    await eventually(() => expect(speaker.shown).toEqual(audience.shown))
+    const file = packWork(audience.workspace as Workspace)
     audience.leave()
-    const own = await openWork(file, 'mine')
-    const again = page('audience', own)
+    const restored = await openWork(file, 'mine')
+    const reopened = openWindow('audience', restored)
     speaker.player.compare(null)
     speaker.player.seek(500_000)
-    await within5s(() => expect(again.shown).toEqual(speaker.shown))
-    expect(again.work).toBe(own)
+    await eventually(() => expect(reopened.shown).toEqual(speaker.shown))
+    expect(reopened.workspace).toBe(restored)
   })
 
-  test('compared runs and the loop are there again after a window was closed, whichever it was', async () => {
-    const { audience, speaker } = await lecture()
+  test('the comparison and the loop survive closing either window', async () => {
+    const { audience, speaker } = await startLecture()
     audience.player.seek(3_000_000)
     audience.player.seek(1_000_000)
     audience.player.intervene({ do: 'crash', node: 'n3' })
     audience.player.compare(0)
     audience.player.loop({ from: 500_000, to: 900_000 })
-    await within5s(() => expect(speaker.shown).toEqual(audience.shown))
+    await eventually(() => expect(speaker.shown).toEqual(audience.shown))
     audience.leave()
-    const again = page('audience', await openDefaultWorkspace())
-    await within5s(() => expect(again.shown).toEqual(speaker.shown))
-    expect(again.shown).toMatchObject({ beside: { index: 0 }, loop: { from: 500_000, to: 900_000 } })
+    const reopened = openWindow('audience', await openDefaultWorkspace())
+    await eventually(() => expect(reopened.shown).toEqual(speaker.shown))
+    expect(reopened.shown).toMatchObject({ beside: { index: 0 }, loop: { from: 500_000, to: 900_000 } })
     speaker.leave()
-    const desk = page('speaker')
-    await within5s(() => expect(desk.shown).toEqual(again.shown))
+    const newSpeaker = openWindow('speaker')
+    await eventually(() => expect(newSpeaker.shown).toEqual(reopened.shown))
   })
 
-  test('what an audience does with itself while it comes up is no act of the lecture', async () => {
-    const { audience, speaker } = await lecture()
-    const again = page('audience', await openPreset('E1'))
-    again.player.setNarration('none')
-    again.player.seek(500_000)
-    again.player.seek(700_000)
-    await within5s(() => expect(again.shown).toEqual(audience.shown))
-    expect(speaker.work?.origin.id).toBe('E3')
-    expect(again.player.getState().narration).toBe('full')
+  test('changes that a window makes while joining are not broadcast', async () => {
+    const { audience, speaker } = await startLecture()
+    const reopened = openWindow('audience', await openPreset('E1'))
+    reopened.player.setNarration('none')
+    reopened.player.seek(500_000)
+    reopened.player.seek(700_000)
+    await eventually(() => expect(reopened.shown).toEqual(audience.shown))
+    expect(speaker.workspace?.origin.id).toBe('E3')
+    expect(reopened.player.getState().narration).toBe('full')
   })
 
-  test('a speaker that is opened again goes on from there', async () => {
-    const { audience, speaker } = await lecture()
+  test("a reopened speaker window resumes at the audience's position", async () => {
+    const { audience, speaker } = await startLecture()
     speaker.player.stepStop(1)
-    await settled()
+    await settle()
     speaker.leave()
     audience.player.stepStop(1)
-    const again = page('speaker')
-    await within5s(() => expect(again.shown).toEqual(audience.shown))
+    const reopened = openWindow('speaker')
+    await eventually(() => expect(reopened.shown).toEqual(audience.shown))
   })
 
-  test('a second audience joins, and both follow', async () => {
-    const { audience, speaker } = await lecture()
+  test('a second audience window joins, and the others follow its changes', async () => {
+    const { audience, speaker } = await startLecture()
     speaker.player.stepStop(1)
-    const second = page('audience', await openDefaultWorkspace())
-    await within5s(() => expect(second.shown).toEqual(speaker.shown))
+    const second = openWindow('audience', await openDefaultWorkspace())
+    await eventually(() => expect(second.shown).toEqual(speaker.shown))
     second.player.stepStop(1)
-    await settled()
+    await settle()
     expect([audience.shown, speaker.shown]).toEqual([second.shown, second.shown])
   })
 })
 
-describe('what comes too late or makes no sense', () => {
-  test('of an act that was overtaken nothing is left', async () => {
-    const { audience, speaker } = await lecture()
+describe('stale, concurrent and invalid messages', () => {
+  test('ignores a stale state message', async () => {
+    const { audience, speaker } = await startLecture()
     speaker.player.seek(1_000_000)
-    await settled()
-    const old = air.said.at(-1)
+    await settle()
+    const old = bus.sent.at(-1)
     speaker.player.seek(2_000_000)
-    await settled()
-    if (old) air.open(() => undefined).send(old)
-    await settled()
+    await settle()
+    if (old) bus.open(() => undefined).send(old)
+    await settle()
     expect(audience.shown.at).toBe(2_000_000)
   })
 
-  test('two acts at once end the same everywhere', async () => {
-    const { audience, speaker } = await lecture()
+  test('concurrent changes converge in both windows', async () => {
+    const { audience, speaker } = await startLecture()
     audience.player.seek(1_000_000)
     speaker.player.seek(2_000_000)
-    await settled()
+    await settle()
     expect(audience.shown).toEqual(speaker.shown)
   })
 
-  test('an unknown message changes nothing, and work that is none neither', async () => {
-    const { audience, speaker } = await lecture()
+  test('ignores an unknown message type and an invalid workspace', async () => {
+    const { audience, speaker } = await startLecture()
     const before = audience.shown
-    const stranger = air.open(() => undefined)
-    const told = air.said.find(({ type }) => type === 'state')
-    stranger.send({ ...told, type: 'shout' } as never)
-    stranger.send({
-      ...told,
+    const intruder = bus.open(() => undefined)
+    const stateMessage = bus.sent.find(({ type }) => type === 'state')
+    intruder.send({ ...stateMessage, type: 'shout' } as never)
+    intruder.send({
+      ...stateMessage,
       turn: 99,
       piece: 'elsewhere',
       work: { faultline: 1, runs: 'nonsense' },
     } as never)
-    await settled()
+    await settle()
     expect(audience.shown).toEqual(before)
     speaker.player.stepStop(1)
-    await settled()
+    await settle()
     expect(audience.shown.stop?.index).toBe(0)
   })
 })

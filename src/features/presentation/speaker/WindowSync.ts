@@ -2,283 +2,296 @@ import type { StoreApi } from 'zustand'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import { applyPlayerPosition, getPlayerPosition } from '../../../runtime/player/sync.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { type Hall, hall } from '../state.ts'
+import { type PresentationState, presentationStore } from '../presentation-store.ts'
 import { FileError } from '../../saved-work/error.ts'
 import { readWork, type WorkFile } from '../../saved-work/file.ts'
 import { areSame, markKept } from '../../saved-work/unsaved.ts'
 import { isAbortError } from '../../../ui/state/long-task.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { readMessage, type Message, type Role, type State, type Channel, broadcast } from './messages.ts'
+import {
+  parseSyncMessage,
+  type SyncMessage,
+  type WindowRole,
+  type SyncState,
+  type SyncChannel,
+  openSyncChannel,
+} from './sync-messages.ts'
 import { newId } from '../../saved-work/records.ts'
 import { useEffect, useMemo } from 'react'
 import { lecturePositionSync, type PositionSync } from '../../lecture/playback/sync.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 
-interface Part {
-  readonly role: Role
-  readonly hall: StoreApi<Hall>
-  readonly course: PositionSync
-  /** Shows another piece of work, which comes back by `hold`. */
-  readonly put: (work: Workspace) => void
+interface SyncOptions {
+  readonly role: WindowRole
+  readonly store: StoreApi<PresentationState>
+  readonly positionSync: PositionSync
+  /** Switches this window to another workspace. The caller then passes it to `attach`. */
+  readonly showWorkspace: (workspace: Workspace) => void
 }
 
-interface Named {
-  readonly piece: string
+interface RunsIdEntry {
+  readonly runsId: string
   readonly runs: readonly RunEntry[]
 }
 
-const TELL_EVERY_MS = 500
-/** How far two windows that play may be apart, in ms of watching, before one is moved. */
-const APART_MS = 150
-/** How long a window that has come waits for an answer before it counts what happens in it. */
-const LISTENS_MS = 1000
+const BROADCAST_INTERVAL_MS = 500
+/** How far two playing windows may drift apart, in playback ms, before one of them seeks. */
+const MAX_DRIFT_MS = 150
+/** How long a joining window waits for the current state before it broadcasts its own changes. */
+const JOIN_WAIT_MS = 1000
 
 /**
- * Keeps this window in step with the others of a lecture. All are equal: whoever acts tells the others where it stands, each plays by
- * its own frames, and while the one that acted last plays, it goes on telling.
+ * Synchronizes this window with the other windows of a lecture. There is no leader: each window broadcasts its state
+ * after a local change and runs its own playback. The author of the last change rebroadcasts while playing.
  */
 export class WindowSync {
-  private readonly me = newId()
-  private channel: Channel | undefined
-  private readonly part: Part
-  /** Of the last act that counts, and who did it. */
-  private turn = 0
-  private by = this.me
-  private work: Workspace | undefined
-  private isFollowing = false
-  private isListening = false
-  private readonly names = new WeakMap<Player, Named>()
-  /** The runs that the others have been given, or have given. */
-  private known: string | undefined
-  /** The newest of what stands in runs that are not here yet. */
-  private awaited: State | undefined
-  /** The name of the runs that are just being opened. */
-  private opening: string | undefined
-  private readonly others = new Map<string, Role>()
-  private readonly watchers = new Set<() => void>()
+  private readonly id = newId()
+  private channel: SyncChannel | undefined
+  private readonly options: SyncOptions
+  /** The Lamport timestamp and the author of the latest change. */
+  private timestamp = 0
+  private author = this.id
+  private workspace: Workspace | undefined
+  private isApplying = false
+  private isJoining = false
+  private readonly runsIds = new WeakMap<Player, RunsIdEntry>()
+  /** The id of the runs that were last sent to or received from the other windows. */
+  private sharedRunsId: string | undefined
+  /** The newest received state whose runs have not been loaded yet. */
+  private pendingState: SyncState | undefined
+  private loadingRunsId: string | undefined
+  private readonly peers = new Map<string, WindowRole>()
+  private readonly listeners = new Set<() => void>()
 
-  constructor(part: Part) {
-    this.part = part
+  constructor(options: SyncOptions) {
+    this.options = options
   }
 
-  /** Until the returned function is called. `open` gives the channel, and `hear` whatever comes over it. */
-  takePart(open: (hear: (data: unknown) => void) => Channel): () => void {
-    const channel = open((data) => this.receive(readMessage(data)))
+  /** Joins the lecture over the channel that `open` creates. Returns a function that disconnects. */
+  connect(open: (onMessage: (data: unknown) => void) => SyncChannel): () => void {
+    const channel = open((data) => this.receive(parseSyncMessage(data)))
     this.channel = channel
-    const stopHall = this.part.hall.subscribe((now, before) => {
-      if (now.isDark !== before.isDark) this.acted()
+    const unsubscribe = this.options.store.subscribe((state, previous) => {
+      if (state.isBlackedOut !== previous.isBlackedOut) this.onLocalChange()
     })
-    const timer = setInterval(() => this.goOnTelling(), TELL_EVERY_MS)
-    this.isListening = true
-    const ear = setTimeout(() => (this.isListening = false), LISTENS_MS)
-    channel.send({ ...this.head(), type: 'ask' })
+    const timer = setInterval(() => this.broadcastIfPlaying(), BROADCAST_INTERVAL_MS)
+    this.isJoining = true
+    const joinTimer = setTimeout(() => (this.isJoining = false), JOIN_WAIT_MS)
+    channel.send({ ...this.header(), type: 'ask' })
     return () => {
       if (this.channel !== channel) return
-      channel.send({ ...this.head(), type: 'leave' })
+      channel.send({ ...this.header(), type: 'leave' })
       this.channel = undefined
       clearInterval(timer)
-      clearTimeout(ear)
-      stopHall()
+      clearTimeout(joinTimer)
+      unsubscribe()
       channel.close()
     }
   }
 
-  /** Follows what this window shows, until the returned function is called. */
-  hold(work: Workspace): () => void {
-    const isAnother = this.work !== undefined && this.work !== work
-    this.work = work
-    const stop = work.player.subscribe(() => this.acted())
-    if (this.awaited?.piece === this.nameOf(work)) this.follow(this.awaited)
-    else if (isAnother) this.acted()
-    return stop
+  /** Broadcasts the changes in `workspace`. Returns an unsubscribe function. */
+  attach(workspace: Workspace): () => void {
+    const isReplacement = this.workspace !== undefined && this.workspace !== workspace
+    this.workspace = workspace
+    const unsubscribe = workspace.player.subscribe(() => this.onLocalChange())
+    if (this.pendingState?.piece === this.getRunsId(workspace)) this.applyState(this.pendingState)
+    else if (isReplacement) this.onLocalChange()
+    return unsubscribe
   }
 
-  countOf(role: Role): number {
-    return [...this.others.values()].filter((one) => one === role).length
+  countPeers(role: WindowRole): number {
+    return [...this.peers.values()].filter((peerRole) => peerRole === role).length
   }
 
-  /** Calls back when a window has come or gone. */
-  readonly watch = (watcher: () => void): (() => void) => {
-    this.watchers.add(watcher)
-    return () => this.watchers.delete(watcher)
+  /** Calls `listener` when a window joins or leaves. Returns an unsubscribe function. */
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.listeners.add(listener)
+    return () => this.listeners.delete(listener)
   }
 
-  private head() {
-    return { v: 3, from: this.me, role: this.part.role } as const
+  private header() {
+    return { v: 3, from: this.id, role: this.options.role } as const
   }
 
-  /** Other runs, or the same under other names, are another piece of work. */
-  private nameOf({ player }: Workspace): string {
+  /** Returns the id of the workspace's runs. Adding, changing or renaming a run gives a new id. */
+  private getRunsId({ player }: Workspace): string {
     const { runs } = player.getState()
-    const known = this.names.get(player)
-    if (known && areSame(known.runs, runs)) return known.piece
-    return this.call(player, newId())
+    const cached = this.runsIds.get(player)
+    if (cached && areSame(cached.runs, runs)) return cached.runsId
+    return this.setRunsId(player, newId())
   }
 
-  private call(player: Player, piece: string): string {
-    this.names.set(player, { piece, runs: player.getState().runs })
-    return piece
+  private setRunsId(player: Player, runsId: string): string {
+    this.runsIds.set(player, { runsId, runs: player.getState().runs })
+    return runsId
   }
 
-  private acted(): void {
-    if (this.isFollowing || this.isListening) return
-    this.turn = Math.max(this.turn, this.awaited?.turn ?? 0) + 1
-    this.by = this.me
-    this.awaited = undefined
-    void this.tell()
+  private onLocalChange(): void {
+    if (this.isApplying || this.isJoining) return
+    this.timestamp = Math.max(this.timestamp, this.pendingState?.turn ?? 0) + 1
+    this.author = this.id
+    this.pendingState = undefined
+    void this.broadcast()
   }
 
-  private goOnTelling(): void {
-    const isPlaying = this.work?.player.getState().status === 'playing'
-    if (isPlaying && this.by === this.me && this.others.size > 0) void this.tell()
+  private broadcastIfPlaying(): void {
+    const isPlaying = this.workspace?.player.getState().status === 'playing'
+    if (isPlaying && this.author === this.id && this.peers.size > 0) void this.broadcast()
   }
 
-  /** With all of the work, if one of the others does not know its runs. */
-  private async tell(isAsked = false): Promise<void> {
-    const { work } = this
-    if (!work) return
-    const piece = this.nameOf(work)
-    const packed = isAsked || this.known !== piece ? await pack(work) : undefined
-    // What has come in its place meanwhile is told by itself.
-    if (this.work !== work || this.nameOf(work) !== piece) return
-    this.known = piece
-    const { turn, by } = this
-    const going = this.part.course.read(work)
+  /** Broadcasts this window's state, including the workspace if a peer may not have its runs. */
+  private async broadcast(isRequested = false): Promise<void> {
+    const { workspace } = this
+    if (!workspace) return
+    const runsId = this.getRunsId(workspace)
+    const packed = isRequested || this.sharedRunsId !== runsId ? await pack(workspace) : undefined
+    // If the runs changed during the await, that change triggers its own broadcast.
+    if (this.workspace !== workspace || this.getRunsId(workspace) !== runsId) return
+    this.sharedRunsId = runsId
+    const { timestamp, author } = this
+    const lecturePosition = this.options.positionSync.read(workspace)
     this.channel?.send({
-      ...this.head(),
+      ...this.header(),
       type: 'state',
-      turn,
-      by,
-      piece,
+      turn: timestamp,
+      by: author,
+      piece: runsId,
       ...(packed && { work: packed }),
-      isPlaying: work.player.getState().status === 'playing',
-      isDark: this.part.hall.getState().isDark,
-      ...(going && { going: packed ? going : { ...going, lecture: undefined } }),
-      standing: getPlayerPosition(work.player.session()),
+      isPlaying: workspace.player.getState().status === 'playing',
+      isDark: this.options.store.getState().isBlackedOut,
+      ...(lecturePosition && { going: packed ? lecturePosition : { ...lecturePosition, lecture: undefined } }),
+      standing: getPlayerPosition(workspace.player.session()),
     })
   }
 
-  private receive(message: Message | undefined): void {
+  private receive(message: SyncMessage | undefined): void {
     if (!message) return
     const { from, role } = message
-    const isNew = !this.others.has(from)
-    if (message.type === 'leave') this.others.delete(from)
-    else this.others.set(from, role)
-    if (isNew || message.type === 'leave') for (const watcher of this.watchers) watcher()
+    const isNew = !this.peers.has(from)
+    if (message.type === 'leave') this.peers.delete(from)
+    else this.peers.set(from, role)
+    if (isNew || message.type === 'leave') for (const listener of this.listeners) listener()
 
     if (message.type === 'ask') {
-      // Whoever is asked has something to say.
-      this.isListening = false
-      this.turn = Math.max(this.turn, 1)
-      void this.tell(true)
+      // A window that receives a request must reply, so it stops waiting and takes a valid timestamp.
+      this.isJoining = false
+      this.timestamp = Math.max(this.timestamp, 1)
+      void this.broadcast(true)
     }
-    if (message.type === 'state' && !this.isPast(message)) void this.take(message)
+    if (message.type === 'state' && !this.isStale(message)) void this.handleState(message)
   }
 
-  private isPast({ turn, by }: State): boolean {
-    const newest = this.awaited ?? { turn: this.turn, by: this.by }
-    return turn < newest.turn || (turn === newest.turn && by < newest.by)
+  private isStale({ turn: timestamp, by: author }: SyncState): boolean {
+    const newest = this.pendingState ?? { turn: this.timestamp, by: this.author }
+    return timestamp < newest.turn || (timestamp === newest.turn && author < newest.by)
   }
 
-  private async take(state: State): Promise<void> {
-    const { work, piece } = state
-    if (this.work && this.nameOf(this.work) === piece) return this.follow(state)
-    this.awaited = state
-    if (work === undefined || this.opening === piece) return
-    this.opening = piece
-    const taken = await opened(work, this.work)
-    if (this.opening === piece) this.opening = undefined
-    if (!taken || this.awaited?.piece !== piece) return
-    this.call(taken.player, piece)
-    if (state.going) this.part.course.apply(taken, state.going)
-    if (taken === this.work) this.follow(this.awaited)
-    else this.part.put(taken)
+  private async handleState(state: SyncState): Promise<void> {
+    const { work: workspace, piece: runsId } = state
+    if (this.workspace && this.getRunsId(this.workspace) === runsId) return this.applyState(state)
+    this.pendingState = state
+    if (workspace === undefined || this.loadingRunsId === runsId) return
+    this.loadingRunsId = runsId
+    const restored = await unpack(workspace, this.workspace)
+    if (this.loadingRunsId === runsId) this.loadingRunsId = undefined
+    if (!restored || this.pendingState?.piece !== runsId) return
+    this.setRunsId(restored.player, runsId)
+    if (state.going) this.options.positionSync.apply(restored, state.going)
+    if (restored === this.workspace) this.applyState(this.pendingState)
+    else this.options.showWorkspace(restored)
   }
 
-  private follow(state: State): void {
-    this.isListening = false
-    this.turn = state.turn
-    this.by = state.by
-    this.known = state.piece
-    this.awaited = undefined
-    this.isFollowing = true
-    this.part.hall.setState({ isDark: state.isDark })
-    if (this.work && state.going) this.part.course.apply(this.work, state.going)
-    if (this.work && !standsThere(this.work.player, state)) {
-      this.work.player.setSession(applyPlayerPosition(this.work.player.session(), state.standing), state.isPlaying)
+  private applyState(state: SyncState): void {
+    this.isJoining = false
+    this.timestamp = state.turn
+    this.author = state.by
+    this.sharedRunsId = state.piece
+    this.pendingState = undefined
+    this.isApplying = true
+    this.options.store.setState({ isBlackedOut: state.isDark })
+    if (this.workspace && state.going) this.options.positionSync.apply(this.workspace, state.going)
+    if (this.workspace && !isInSync(this.workspace.player, state)) {
+      this.workspace.player.setSession(
+        applyPlayerPosition(this.workspace.player.session(), state.standing),
+        state.isPlaying,
+      )
     }
-    this.isFollowing = false
+    this.isApplying = false
   }
 }
 
-/** While both play, near enough is there. */
-function standsThere(player: Player, { standing, isPlaying }: State): boolean {
+/** Returns true if the player is at the given position. During playback, a small drift is tolerated. */
+function isInSync(player: Player, { standing, isPlaying }: SyncState): boolean {
   const { status, speed } = player.getState()
   if (isPlaying !== (status === 'playing')) return false
-  const here = getPlayerPosition(player.session())
-  if (!isPlaying) return JSON.stringify(here) === JSON.stringify(standing)
-  const still = { exactAt: 0, moment: null }
-  if (JSON.stringify({ ...here, ...still }) !== JSON.stringify({ ...standing, ...still })) return false
-  // One virtual millisecond a second is one microsecond a millisecond.
-  return Math.abs(here.exactAt - standing.exactAt) <= APART_MS * player.run().plan.pace * speed
+  const local = getPlayerPosition(player.session())
+  if (!isPlaying) return JSON.stringify(local) === JSON.stringify(standing)
+  const ignoreTime = { exactAt: 0, moment: null }
+  if (JSON.stringify({ ...local, ...ignoreTime }) !== JSON.stringify({ ...standing, ...ignoreTime })) return false
+  // `pace` is in simulated ms per second, which equals simulated µs per ms.
+  return Math.abs(local.exactAt - standing.exactAt) <= MAX_DRIFT_MS * player.run().plan.pace * speed
 }
 
-/** What holds and opens saved work waits until somebody else is there. */
-async function pack(work: Workspace): Promise<WorkFile> {
-  const { packInTurns } = await import('../../saved-work/pack.ts')
-  return packInTurns(work)
+/** Imports the saved-work code lazily, because most windows never need it. */
+async function pack(workspace: Workspace): Promise<WorkFile> {
+  const { packInTurns: serializeWorkspaceAsync } = await import('../../saved-work/pack.ts')
+  return serializeWorkspaceAsync(workspace)
 }
 
 /**
- * Paused somewhere, and kept by the window that it comes from. A window that was loaded again has the very same already: `own` stays.
- * Undefined for what is no work of ours.
+ * Restores a received workspace and marks it as saved, because the sender saves it. Returns `current` if that is
+ * identical (after a reload), or `undefined` if the data is invalid.
  */
-async function opened(packed: unknown, own: Workspace | undefined): Promise<Workspace | undefined> {
-  const [{ isSameWork }, { openWork }] = await Promise.all([
+async function unpack(packed: unknown, current: Workspace | undefined): Promise<Workspace | undefined> {
+  const [{ isSameWork: isSameWorkspaceFile }, { openWork: restoreWorkspace }] = await Promise.all([
     import('../../saved-work/pack.ts'),
     import('../../saved-work/unpack.ts'),
   ])
   try {
     const file = readWork(packed, '')
-    if (own && isSameWork(readWork(await pack(own), ''), file)) return own
-    const work = await openWork(file, '')
-    markKept(work)
-    return work
+    if (current && isSameWorkspaceFile(readWork(await pack(current), ''), file)) return current
+    const workspace = await restoreWorkspace(file, '')
+    markKept(workspace)
+    return workspace
   } catch (error) {
     if (error instanceof FileError || isAbortError(error)) return undefined
     throw error
   }
 }
 
-/** Takes part in a lecture, if there is one, for as long as the window is open. */
-export function useInStep(
-  lecture: string | null,
-  role: Role,
-  work: Workspace | undefined,
-  put: (work: Workspace) => void,
+/** Keeps this window in sync with the lecture's other windows. Does nothing if `lectureId` is `null`. */
+export function useWindowSync(
+  lectureId: string | null,
+  role: WindowRole,
+  workspace: Workspace | undefined,
+  showWorkspace: (workspace: Workspace) => void,
 ): WindowSync {
-  const onPut = useStableCallback(put)
-  const inStep = useMemo(() => new WindowSync({ role, hall, course: lecturePositionSync, put: onPut }), [role, onPut])
+  const stableShow = useStableCallback(showWorkspace)
+  const sync = useMemo(
+    () =>
+      new WindowSync({ role, store: presentationStore, positionSync: lecturePositionSync, showWorkspace: stableShow }),
+    [role, stableShow],
+  )
   useEffect(() => {
-    if (lecture === null) return undefined
-    const takePart = () => inStep.takePart((hear) => broadcast(lecture, hear))
-    let leave = takePart()
-    const stop = new AbortController()
-    const { signal } = stop
-    addEventListener('pagehide', () => leave(), { signal })
-    // As the browser kept it.
+    if (lectureId === null) return undefined
+    const connect = () => sync.connect((onMessage) => openSyncChannel(lectureId, onMessage))
+    let disconnect = connect()
+    const controller = new AbortController()
+    const { signal } = controller
+    addEventListener('pagehide', () => disconnect(), { signal })
+    // Reconnect when the page is restored from the back/forward cache.
     addEventListener(
       'pageshow',
       ({ persisted }) => {
-        if (persisted) leave = takePart()
+        if (persisted) disconnect = connect()
       },
       { signal },
     )
     return () => {
-      stop.abort()
-      leave()
+      controller.abort()
+      disconnect()
     }
-  }, [lecture, inStep])
-  useEffect(() => (work ? inStep.hold(work) : undefined), [inStep, work])
-  return inStep
+  }, [lectureId, sync])
+  useEffect(() => (workspace ? sync.attach(workspace) : undefined), [sync, workspace])
+  return sync
 }

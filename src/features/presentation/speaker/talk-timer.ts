@@ -1,59 +1,60 @@
-import { join } from '../state.ts'
+import { joinLecture } from '../presentation-store.ts'
 import * as v from 'valibot'
 import { integerRangeSchema } from '../../../core/engine/schema.ts'
 import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
 
-/** The talk of this browser, which outlives every window. */
-const kept = webStorageItem('localStorage', 'faultline.talk')
+/** The timer is in `localStorage`, so that it survives closing any window. */
+const storage = webStorageItem('localStorage', 'faultline.talk')
 
-export const keptTalk = (lecture: string): Talk => talkOf(lecture, kept.read(), Date.now())
-export const keepTalk = (talk: Talk): void => kept.write(JSON.stringify(talk))
+export const loadTalk = (lecture: string): Talk => parseTalk(lecture, storage.read(), Date.now())
+export const saveTalk = (talk: Talk): void => storage.write(JSON.stringify(talk))
 
-/** The clock runs from here, whenever somebody looks at it. */
-export function beginTalk(): void {
-  const lecture = join()
-  keepTalk({ ...keptTalk(lecture), beganAtMs: Date.now() })
+/** Starts the talk timer now, even if the speaker window is not open yet. */
+export function startTalkTimer(): void {
+  const lecture = joinLecture()
+  saveTalk({ ...loadTalk(lecture), beganAtMs: Date.now() })
 }
 
-/** A talk on the wall's clock. */
+/** The wall-clock timer of a talk. */
 export interface Talk {
   readonly lecture: string
-  /** In ms, as `Date.now()` counts. */
+  /** The start time, as returned by `Date.now()`. */
   readonly beganAtMs: number
   readonly targetMinutes: number
 }
 
-export const targetMinutesMax = 600
+export const maxTalkMinutes = 600
 
 const talkSchema = v.strictObject({
   lecture: v.string(),
   beganAtMs: v.pipe(v.number(), v.finite()),
-  targetMinutes: integerRangeSchema(1, targetMinutesMax),
+  targetMinutes: integerRangeSchema(1, maxTalkMinutes),
 })
 
-/** The talk that was kept as JSON, if it is that of this lecture; its length if it is another; else one of 45 minutes. */
-export function talkOf(lecture: string, json: string | null, nowMs: number): Talk {
-  const read = v.safeParse(talkSchema, tryParseJson(json))
-  if (read.success && read.output.lecture === lecture) return read.output
-  return { lecture, beganAtMs: nowMs, targetMinutes: read.success ? read.output.targetMinutes : 45 }
+/** Returns the stored talk if it belongs to `lecture`, or else a new one with the stored length (default 45 minutes). */
+export function parseTalk(lecture: string, json: string | null, nowMs: number): Talk {
+  const result = v.safeParse(talkSchema, tryParseJson(json))
+  if (result.success && result.output.lecture === lecture) return result.output
+  return { lecture, beganAtMs: nowMs, targetMinutes: result.success ? result.output.targetMinutes : 45 }
 }
 
-/** How long it has been going, in ms; a clock that was put back does not make it less than nothing. */
-export const elapsedMs = ({ beganAtMs }: Talk, nowMs: number): number => Math.max(0, nowMs - beganAtMs)
+/** Returns the time since the talk began. Never negative, even if the system clock was set back. */
+export const getTalkElapsedMs = ({ beganAtMs }: Talk, nowMs: number): number => Math.max(0, nowMs - beganAtMs)
 
-/** What is left, in ms; negative when the time is over. */
-export const leftMs = (talk: Talk, nowMs: number): number => talk.targetMinutes * 60_000 - elapsedMs(talk, nowMs)
+/** Returns the time left in the talk, which is negative once it has overrun. */
+export const getTalkRemainingMs = (talk: Talk, nowMs: number): number =>
+  talk.targetMinutes * 60_000 - getTalkElapsedMs(talk, nowMs)
 
-/** How much later the part that is shown is than planned, in ms; negative: earlier. `minutes`: what is planned for each. */
-export function behindMs(minutes: readonly number[], part: number, elapsed: number): number {
-  const endOf = (count: number) => minutes.slice(0, count).reduce((sum, each) => sum + each, 0) * 60_000
-  return Math.max(0, elapsed - endOf(part + 1)) + Math.min(0, elapsed - endOf(part))
+/** Returns how far `part` is behind schedule (negative if ahead). `minutes` is the planned length of each part. */
+export function getScheduleDelayMs(minutes: readonly number[], part: number, elapsedMs: number): number {
+  const endOf = (count: number) => minutes.slice(0, count).reduce((sum, partMinutes) => sum + partMinutes, 0) * 60_000
+  return Math.max(0, elapsedMs - endOf(part + 1)) + Math.min(0, elapsedMs - endOf(part))
 }
 
-/** 4:05, and from an hour on 1:04:05. */
-export function clockText(ms: number): string {
+/** Formats a duration as `4:05`, or as `1:04:05` from one hour on. */
+export function formatTalkTime(ms: number): string {
   const seconds = Math.floor(ms / 1000)
-  const two = (count: number) => String(count % 60).padStart(2, '0')
+  const pad = (count: number) => String(count % 60).padStart(2, '0')
   const minutes = Math.floor(seconds / 60)
-  return minutes < 60 ? `${minutes}:${two(seconds)}` : `${Math.floor(minutes / 60)}:${two(minutes)}:${two(seconds)}`
+  return minutes < 60 ? `${minutes}:${pad(seconds)}` : `${Math.floor(minutes / 60)}:${pad(minutes)}:${pad(seconds)}`
 }

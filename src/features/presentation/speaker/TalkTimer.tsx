@@ -2,24 +2,32 @@ import { useEffect, useState } from 'react'
 import { Button } from '../../../ui/components/Button.tsx'
 import { getPartMinutes } from '../../lecture/part-info.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { keepTalk, keptTalk, behindMs, clockText, elapsedMs, leftMs, targetMinutesMax } from './talk-timer.ts'
+import {
+  saveTalk,
+  loadTalk,
+  getScheduleDelayMs,
+  formatTalkTime,
+  getTalkElapsedMs,
+  getTalkRemainingMs,
+  maxTalkMinutes,
+} from './talk-timer.ts'
 import { strings } from './strings.ts'
 
-/** How long the talk has been going, and how long it may still go; it outlives this window. */
-export function Clock({ lecture }: { lecture: string }) {
-  const [talk, setTalk] = useState(() => keptTalk(lecture))
+/** Shows the elapsed and remaining time of the talk. The timer is stored, so it survives closing the window. */
+export function TalkTimer({ lectureId }: { lectureId: string }) {
+  const [talk, setTalk] = useState(() => loadTalk(lectureId))
   const [nowMs, setNowMs] = useState(Date.now)
-  useEffect(() => keepTalk(talk), [talk])
+  useEffect(() => saveTalk(talk), [talk])
   useEffect(() => {
     const timer = setInterval(() => setNowMs(Date.now()), 250)
     return () => clearInterval(timer)
   }, [])
-  const { lecture: going, part } = useLecturePosition()
-  const planned = going?.parts.map(getPartMinutes)
-  // A lecture is as long as its parts.
-  const wholeMinutes = planned?.reduce((sum, minutes) => sum + minutes, 0) ?? talk.targetMinutes
-  const left = leftMs({ ...talk, targetMinutes: wholeMinutes }, nowMs)
-  const isOver = left < 0
+  const { lecture: current, part } = useLecturePosition()
+  const partMinutes = current?.parts.map(getPartMinutes)
+  // A lecture's length is the sum of its parts, which overrides the timer's own target.
+  const totalMinutes = partMinutes?.reduce((sum, minutes) => sum + minutes, 0) ?? talk.targetMinutes
+  const remainingMs = getTalkRemainingMs({ ...talk, targetMinutes: totalMinutes }, nowMs)
+  const isOver = remainingMs < 0
   return (
     <section aria-label={strings.clock()} className="flex flex-wrap items-center gap-x-4">
       <p
@@ -27,20 +35,22 @@ export function Clock({ lecture }: { lecture: string }) {
         aria-label={strings.elapsed()}
         className={`font-mono text-28 font-bold tabular-nums ${isOver ? 'text-lost' : ''}`}
       >
-        {clockText(elapsedMs(talk, nowMs))}
+        {formatTalkTime(getTalkElapsedMs(talk, nowMs))}
       </p>
       <p className={`min-w-24 text-14 tabular-nums ${isOver ? 'font-bold text-lost' : 'text-muted'}`}>
-        {isOver ? strings.over({ time: clockText(-left) }) : strings.left({ time: clockText(left) })}
+        {isOver
+          ? strings.over({ time: formatTalkTime(-remainingMs) })
+          : strings.left({ time: formatTalkTime(remainingMs) })}
       </p>
-      {planned ? (
-        <Pace behind={behindMs(planned, part, elapsedMs(talk, nowMs))} />
+      {partMinutes ? (
+        <ScheduleStatus delayMs={getScheduleDelayMs(partMinutes, part, getTalkElapsedMs(talk, nowMs))} />
       ) : (
         <label className="flex items-center gap-2 text-14">
           {strings.minutes()}
           <input
             type="number"
             min={1}
-            max={targetMinutesMax}
+            max={maxTalkMinutes}
             value={talk.targetMinutes}
             onChange={({ target }) => {
               const targetMinutes = target.valueAsNumber
@@ -58,17 +68,17 @@ export function Clock({ lecture }: { lecture: string }) {
           setTalk({ ...talk, beganAtMs: Date.now() })
         }}
       >
-        {strings.beginAnew()}
+        {strings.resetTimer()}
       </Button>
     </section>
   )
 }
 
-function Pace({ behind }: { behind: number }) {
-  const time = clockText(Math.abs(behind))
+function ScheduleStatus({ delayMs }: { delayMs: number }) {
+  const time = formatTalkTime(Math.abs(delayMs))
   return (
-    <p className={`text-14 tabular-nums ${behind > 0 ? 'font-bold text-lost' : 'text-muted'}`}>
-      {behind > 0 ? strings.behind({ time }) : behind < 0 ? strings.ahead({ time }) : strings.onTime()}
+    <p className={`text-14 tabular-nums ${delayMs > 0 ? 'font-bold text-lost' : 'text-muted'}`}>
+      {delayMs > 0 ? strings.behind({ time }) : delayMs < 0 ? strings.ahead({ time }) : strings.onTime()}
     </p>
   )
 }

@@ -9,10 +9,10 @@ import { strings } from './strings.ts'
 import { goToStop } from '../stop-editor/go-to-stop.ts'
 import { strings as stopStrings } from '../stop-editor/strings.ts'
 
-/** Where a lecture stops, by numbers only: the audience sees it too. */
-export function Stops() {
+/** A drawer for jumping to a stop. Shows only stop numbers, because the audience can see it. */
+export function StopsDrawer() {
   const player = usePlayer()
-  // Another run may come to other stops.
+  // Re-render when the run changes, because another run may reach other stops.
   usePlayerState()
   const openDrawer = useUi((ui) => ui.openDrawer)
   const close = () => openDrawer(null)
@@ -22,7 +22,7 @@ export function Stops() {
         <p className="mb-3 text-14 text-muted">
           {locateAllStops(player.run()).length === 0 ? stopStrings.noStopsInScenario() : strings.aboutStops()}
         </p>
-        <StopButtons onGone={close} />
+        <StopButtons onNavigate={close} />
         <p className="mt-5 mb-3 text-14">{strings.aboutPreparing()}</p>
         <Button variant="outline" onClick={prepare}>
           {strings.prepare()}
@@ -32,26 +32,26 @@ export function Stops() {
   )
 }
 
-/** The way to each stop that the run comes to. */
-export function StopButtons({ onGone }: { onGone?: () => void }) {
+/** One button for each stop that the run reaches. */
+export function StopButtons({ onNavigate }: { onNavigate?: () => void }) {
   const player = usePlayer()
   const { stop } = usePlayerState()
   return (
     <fieldset className="flex flex-wrap gap-2">
       <legend className="sr-only">{strings.stops()}</legend>
-      {locateAllStops(player.run()).map(({ index }, place) => (
+      {locateAllStops(player.run()).map(({ index }, position) => (
         <Button
           key={index}
           variant="outline"
           className="px-0! aria-[current=step]:bg-ink aria-[current=step]:text-bg"
-          aria-label={strings.stop({ number: place + 1 })}
+          aria-label={strings.stop({ number: position + 1 })}
           aria-current={stop?.index === index ? 'step' : undefined}
           onClick={() => {
-            goToStop(player, place + 1)
-            onGone?.()
+            goToStop(player, position + 1)
+            onNavigate?.()
           }}
         >
-          {place + 1}
+          {position + 1}
         </Button>
       ))}
     </fieldset>

@@ -5,7 +5,7 @@ import { trackSlide } from '../../lecture/playback/track-slide.ts'
 import { stepLecture } from '../../lecture/playback/navigate.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 import { getWorkspaceTitle } from '../../../ui/state/workspace-helpers.ts'
-import { join, useHall } from '../state.ts'
+import { joinLecture, usePresentation } from '../presentation-store.ts'
 import { StopNumber } from '../StopNumber.tsx'
 import { Logo } from '../../../ui/components/Icon.tsx'
 import { ToastBar } from '../../../ui/notifications/ToastBar.tsx'
@@ -13,26 +13,28 @@ import { useTheme } from '../../../ui/state/theme.ts'
 import { tickWhilePlaying } from '../../../ui/state/playback-clock.ts'
 import { WorkspaceContext } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { Clock } from './Clock.tsx'
+import { TalkTimer } from './TalkTimer.tsx'
 import { SpeakerView } from './SpeakerView.tsx'
-import { listenToKeys } from './keys.ts'
+import { listenForSpeakerKeys } from './speaker-shortcuts.ts'
 import { SpeakerControls } from './SpeakerControls.tsx'
-import { useInStep, type WindowSync } from './WindowSync.ts'
+import { useWindowSync, type WindowSync } from './WindowSync.ts'
 import { strings } from './strings.ts'
 import './speaker.css'
 import { Button } from '../../../ui/components/Button.tsx'
 
-/** The lecturer's own window: the audience's, which it steers, has nothing of what is in it. */
-export function Speaker({ lecture }: { lecture: string }) {
-  const [work, setWork] = useState<Workspace>()
+/** The lecturer's private window, with notes and answers. Controls the audience window. */
+export function SpeakerWindow({ lectureId }: { lectureId: string }) {
+  const [workspace, setWorkspace] = useState<Workspace>()
   useTheme()
-  useEffect(() => void join(lecture), [lecture])
-  const inStep = useInStep(lecture, 'speaker', work, setWork)
-  useEffect(() => work && trackSlide(work), [work])
-  useEffect(() => work && tickWhilePlaying(work.player), [work])
-  const turnTo = useStableCallback((by: 1 | -1) => void (work && stepLecture(work, setWork, by)))
-  useEffect(() => work && listenToKeys(work.player, turnTo), [work, turnTo])
-  const title = work && translate(getWorkspaceTitle(work))
+  useEffect(() => void joinLecture(lectureId), [lectureId])
+  const sync = useWindowSync(lectureId, 'speaker', workspace, setWorkspace)
+  useEffect(() => workspace && trackSlide(workspace), [workspace])
+  useEffect(() => workspace && tickWhilePlaying(workspace.player), [workspace])
+  const step = useStableCallback(
+    (direction: 1 | -1) => void (workspace && stepLecture(workspace, setWorkspace, direction)),
+  )
+  useEffect(() => workspace && listenForSpeakerKeys(workspace.player, step), [workspace, step])
+  const title = workspace && translate(getWorkspaceTitle(workspace))
   useEffect(() => {
     document.title = title === undefined ? strings.speaker() : strings.title({ scenario: title })
   }, [title])
@@ -41,16 +43,16 @@ export function Speaker({ lecture }: { lecture: string }) {
       <header className="speaker-header">
         <Logo />
         <h1 className="min-w-0 truncate text-18 font-bold">{title ?? strings.speaker()}</h1>
-        {work && <LectureMenu workspace={work} showWorkspace={setWork} showsMinutes />}
-        <Audience inStep={inStep} />
-        <Clock lecture={lecture} />
+        {workspace && <LectureMenu workspace={workspace} showWorkspace={setWorkspace} showsMinutes />}
+        <AudienceStatus sync={sync} />
+        <TalkTimer lectureId={lectureId} />
       </header>
-      {work ? (
-        <WorkspaceContext value={work}>
+      {workspace ? (
+        <WorkspaceContext value={workspace}>
           <main className="speaker-desk">
             <SpeakerView />
           </main>
-          <SpeakerControls turn={turnTo} />
+          <SpeakerControls onStep={step} />
           <StopNumber />
           <ToastBar />
         </WorkspaceContext>
@@ -61,17 +63,17 @@ export function Speaker({ lecture }: { lecture: string }) {
   )
 }
 
-/** How many see it; and a way to open their window again. */
-function Audience({ inStep }: { inStep: WindowSync }) {
-  const count = useSyncExternalStore(inStep.watch, () => inStep.countOf('audience'))
-  const isDark = useHall((now) => now.isDark)
+/** Shows how many audience windows are open, with a button to open one if there is none. */
+function AudienceStatus({ sync }: { sync: WindowSync }) {
+  const count = useSyncExternalStore(sync.subscribe, () => sync.countPeers('audience'))
+  const isBlackedOut = usePresentation((state) => state.isBlackedOut)
   return (
     <div className="flex flex-wrap items-center gap-x-3 text-14">
       <output className={count === 0 ? 'font-bold text-lost' : 'text-muted'}>
-        {count === 0 ? strings.nobody() : isDark ? strings.isBlack() : strings.audience({ count })}
+        {count === 0 ? strings.noAudience() : isBlackedOut ? strings.blackedOut() : strings.audience({ count })}
       </output>
       {count === 0 && (
-        <Button variant="outline" onClick={openAudience}>
+        <Button variant="outline" onClick={openAudienceWindow}>
           {strings.openAudience()}
         </Button>
       )}
@@ -79,8 +81,8 @@ function Audience({ inStep }: { inStep: WindowSync }) {
   )
 }
 
-/** It knows by the session that it shares with this window which lecture it belongs to. */
-function openAudience(): void {
+/** Opens an audience window. It inherits `sessionStorage`, and with it the lecture id. */
+function openAudienceWindow(): void {
   const query = new URLSearchParams(location.search)
   query.delete('speaker')
   query.set('theme', 'projector')

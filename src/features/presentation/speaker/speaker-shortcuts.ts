@@ -1,27 +1,27 @@
 import type { Player } from '../../../runtime/player/player.ts'
 import { toggleCompare } from '../../runs/compare/pair.ts'
-import { digitKeys, toggleDark } from '../keys.ts'
+import { digitKeys, toggleBlackout } from '../shortcuts.ts'
 import { listenForShortcuts, controlHandlesKey } from '../../../ui/browser/keyboard-shortcuts.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { setLoopEdge } from '../../../ui/timeline/stepping/playback-loop.ts'
 
-/** Past the end it would be another run: that is for the audience's window to begin. */
-export function playOrPause(player: Player): void {
+/** Plays or pauses, except at the end: playing then would start another run, which only the audience window does. */
+export function togglePlayback(player: Player): void {
   if (player.getState().status !== 'ended') player.toggle()
 }
 
-/** What a clicker sends, and the keys of the audience's page that move the run. */
-const moves: Readonly<Record<string, (player: Player, turn: (by: 1 | -1) => void) => void>> = {
-  PageUp: (_, turn) => turn(-1),
-  PageDown: (_, turn) => turn(1),
+/** The keys that a clicker sends, and the same playback keys as in the audience window. */
+const navigationKeys: Readonly<Record<string, (player: Player, step: (direction: 1 | -1) => void) => void>> = {
+  PageUp: (_, step) => step(-1),
+  PageDown: (_, step) => step(1),
   ArrowLeft: (player) => player.stepEvent(-1),
   ArrowRight: (player) => player.stepEvent(1),
-  ' ': playOrPause,
+  ' ': togglePlayback,
 }
 
-const letters: Readonly<Record<string, (player: Player) => void>> = {
-  '.': playOrPause,
-  b: toggleDark,
+const letterShortcuts: Readonly<Record<string, (player: Player) => void>> = {
+  '.': togglePlayback,
+  b: toggleBlackout,
   x: toggleCompare,
   '[': (player) => setLoopEdge(player, 'from'),
   ']': (player) => setLoopEdge(player, 'to'),
@@ -29,11 +29,11 @@ const letters: Readonly<Record<string, (player: Player) => void>> = {
   ...digitKeys,
 }
 
-export const listenToKeys = (player: Player, turn: (by: 1 | -1) => void): (() => void) =>
+export const listenForSpeakerKeys = (player: Player, step: (direction: 1 | -1) => void): (() => void) =>
   listenForShortcuts(({ key, ctrlKey, metaKey }, focused) => {
     if (ctrlKey || metaKey) return undefined
     if (focused.matches('input[type=number]') && controlHandlesKey(focused, key)) return undefined
     if (key === ' ' && focused.matches('button, input')) return undefined
-    const act = moves[key] ?? (useUi.getState().letterKeys ? letters[key.toLowerCase()] : undefined)
-    return act && (() => act(player, turn))
+    const action = navigationKeys[key] ?? (useUi.getState().letterKeys ? letterShortcuts[key.toLowerCase()] : undefined)
+    return action && (() => action(player, step))
   })

@@ -1,0 +1,36 @@
+import { createStore, useStore } from 'zustand'
+import { newId } from '../saved-work/records.ts'
+import { webStorageItem } from '../../ui/browser/web-storage.ts'
+
+export interface PresentationState {
+  /** The id shared by all windows of the same lecture. */
+  readonly lectureId: string | null
+  readonly isBlackedOut: boolean
+  readonly isSpotlightOn: boolean
+  readonly isDrawing: boolean
+  /** The digits typed so far to jump to a stop by its number. */
+  readonly digits: string
+}
+
+export const createPresentationStore = (lectureId: string | null) =>
+  createStore<PresentationState>()(() => ({
+    lectureId,
+    isBlackedOut: false,
+    isSpotlightOn: false,
+    isDrawing: false,
+    digits: '',
+  }))
+
+/** The lecture id is in `sessionStorage`, so that it survives a reload and is inherited by opened windows. */
+const storage = webStorageItem('sessionStorage', 'faultline.lecture')
+export const presentationStore = createPresentationStore(storage.read())
+
+export const usePresentation = <T>(selector: (state: PresentationState) => T): T =>
+  useStore(presentationStore, selector)
+
+/** Joins this window to a lecture and returns its id. Defaults to the current lecture, or else a new one. */
+export function joinLecture(lectureId = presentationStore.getState().lectureId ?? newId()): string {
+  presentationStore.setState({ lectureId })
+  storage.write(lectureId)
+  return lectureId
+}
