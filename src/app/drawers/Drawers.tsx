@@ -11,7 +11,7 @@ const ManyPanel = lazyComponent(() => import('../../features/batch/BatchPanel.ts
 const RunsPanel = lazyComponent(() => import('../../features/runs/RunsPanel.tsx'), 'RunsPanel')
 const ComparePanel = lazyComponent(() => import('../../features/runs/compare/ComparePanel.tsx'), 'ComparePanel')
 const Share = lazyComponent(() => import('../../features/share/Share.tsx'), 'Share')
-const QrPage = lazyComponent(() => import('../../features/qr-code/QrPage.tsx'), 'QrPage')
+const QrPage = lazyComponent(() => import('../../features/qr-code/QrDialog.tsx'), 'QrDialog')
 const LecturePage = lazyComponent<'LecturePage', { onStart: () => void }>(
   () => import('../../features/lecture/editor/LecturePage.tsx'),
   'LecturePage',

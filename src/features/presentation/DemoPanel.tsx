@@ -8,7 +8,7 @@ import { StopList } from '../stop-editor/StopList.tsx'
 import { strings } from '../stop-editor/strings.ts'
 import { useMemo } from 'react'
 import { TextField } from '../../ui/components/form-fields.tsx'
-import { addressBytesMax, bytesOf } from '../qr-code/code.ts'
+import { MAX_QR_URL_BYTES, utf8ByteLength } from '../qr-code/encode.ts'
 import { LinkBox } from '../share/LinkBox.tsx'
 import { saveScenario } from '../share/saveScenario.ts'
 import { addressOf } from '../share/site.ts'
@@ -55,14 +55,14 @@ function ShareDemo() {
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the rewound workspace also depends on the run
   const rewound = useMemo(() => createRewoundWorkspace(workspace), [workspace, run])
   const result = useLink(rewound)
-  const bytes = result && 'link' in result ? bytesOf(addressOf(result.link)) : 0
+  const bytes = result && 'link' in result ? utf8ByteLength(addressOf(result.link)) : 0
   const tooLong = run.plan.scenario.stops?.length ? strings.tooLongWithStops : strings.tooLongForCode
   return (
     <Section title={strings.give()}>
       <p className="mb-2 text-14 text-muted">{strings.opensAtBeginning()}</p>
       {result && 'link' in result && <LinkBox link={result.link} title={translate(run.plan.scenario.title)} />}
       {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
-      {bytes > addressBytesMax && <p className="mt-2 text-14">{tooLong({ bytes, most: addressBytesMax })}</p>}
+      {bytes > MAX_QR_URL_BYTES && <p className="mt-2 text-14">{tooLong({ bytes, most: MAX_QR_URL_BYTES })}</p>}
       <div className="mt-3 flex flex-col items-start gap-2">
         <Button
           variant="outline"

@@ -3,69 +3,73 @@ import type { Lecture } from '../../runtime/lecture/lecture.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { usePartTitle } from '../lecture/part-info.ts'
-import { linkOfPart, type PartLink } from './shorter.ts'
-import { Poster } from './Poster.tsx'
+import { createLecturePartLink, type LecturePartLink } from './shorten-link.ts'
+import { QrPoster } from './QrPoster.tsx'
 import { strings } from './strings.ts'
 import { linkForAudience } from '../share/useLink.ts'
-import { fits } from './code.ts'
+import { fitsInQrCode } from './encode.ts'
 
 interface LectureQrCodeProps {
   readonly lecture: Lecture
   readonly children: ReactNode
 }
 
-/** A lecture as its audience gets it; of one that is too long, the part that is chosen. */
+/** Shows the QR code of a lecture's audience link. If that is too long, offers one code per part. */
 export function LectureQrCode({ lecture, children }: LectureQrCodeProps) {
-  const made = useMemo(() => linkForAudience(lecture), [lecture])
-  const [chosen, setChosen] = useState<Choice>()
+  const result = useMemo(() => linkForAudience(lecture), [lecture])
+  const [selected, setSelected] = useState<SelectedPart>()
   const title = translate(lecture.title) || strings.lecture()
-  if (chosen) return <OfPart {...chosen} of={title} onBack={() => setChosen(undefined)} />
+  if (selected) return <PartQrCode {...selected} lectureTitle={title} onBack={() => setSelected(undefined)} />
   return (
-    <Poster
+    <QrPoster
       title={title}
-      made={made}
-      about={strings.scanLecture()}
-      other="lecture"
-      ways={<Parts lecture={lecture} onChoose={setChosen} />}
-      facts={<p className="text-20">{strings.parts({ count: lecture.parts.length })}</p>}
+      result={result}
+      description={strings.scanLecture()}
+      fallbackDrawer="lecture"
+      shortenOptions={<PartList lecture={lecture} onChoose={setSelected} />}
+      details={<p className="text-20">{strings.parts({ count: lecture.parts.length })}</p>}
     >
       {children}
-    </Poster>
+    </QrPoster>
   )
 }
 
-interface Choice {
+interface SelectedPart {
   readonly part: Lecture['parts'][number]
-  /** From 1. */
+  /** 1-based. */
   readonly number: number
-  readonly made: PartLink
+  readonly partLink: LecturePartLink
 }
 
-interface PartsProps {
+interface PartListProps {
   readonly lecture: Lecture
-  readonly onChoose: (choice: Choice) => void
+  readonly onChoose: (choice: SelectedPart) => void
 }
 
-/** Each part has a code of its own. */
-function Parts({ lecture, onChoose }: PartsProps) {
+function PartList({ lecture, onChoose }: PartListProps) {
   const parts = useMemo(
-    () => lecture.parts.map((part, at) => ({ part, number: at + 1, made: linkOfPart(part, fits) })),
+    () =>
+      lecture.parts.map((part, index) => ({
+        part,
+        number: index + 1,
+        partLink: createLecturePartLink(part, fitsInQrCode),
+      })),
     [lecture],
   )
   return (
     <>
       <p className="font-semibold">{strings.choosePart()}</p>
       <ol className="min-h-0 w-full overflow-y-auto">
-        {parts.map(({ made, ...rest }) => (
-          <PartRow key={rest.number} {...rest} onChoose={made && (() => onChoose({ ...rest, made }))} />
+        {parts.map(({ partLink, ...rest }) => (
+          <PartRow key={rest.number} {...rest} onChoose={partLink && (() => onChoose({ ...rest, partLink }))} />
         ))}
       </ol>
     </>
   )
 }
 
-interface PartRowProps extends Omit<Choice, 'made'> {
-  /** Undefined: its run alone is too long. */
+interface PartRowProps extends Omit<SelectedPart, 'partLink'> {
+  /** `undefined` if the part's link is too long for a QR code. */
   readonly onChoose: (() => void) | undefined
 }
 
@@ -91,24 +95,23 @@ function PartRow({ part, number, onChoose }: PartRowProps) {
   )
 }
 
-interface OfPartProps extends Choice {
-  /** What the lecture is called. */
-  readonly of: string
+interface PartQrCodeProps extends SelectedPart {
+  readonly lectureTitle: string
   readonly onBack: () => void
 }
 
-function OfPart({ part, number, made, of, onBack }: OfPartProps) {
+function PartQrCode({ part, number, partLink, lectureTitle, onBack }: PartQrCodeProps) {
   const { goal } = part
   return (
-    <Poster
+    <QrPoster
       title={usePartTitle(part)}
-      made={made}
-      about={`${goal ? strings.scanExercise() : strings.scanPart()}${made.isUntold ? ` ${strings.untold()}` : ''}`}
-      other="lecture"
-      ways={null}
-      facts={
+      result={partLink}
+      description={`${goal ? strings.scanExercise() : strings.scanPart()}${partLink.areStopsOmitted ? ` ${strings.stopsOmitted()}` : ''}`}
+      fallbackDrawer="lecture"
+      shortenOptions={null}
+      details={
         <>
-          <p className="text-20">{strings.partOf({ number, lecture: of })}</p>
+          <p className="text-20">{strings.partOf({ number, lecture: lectureTitle })}</p>
           {goal && <p className="text-20">{strings.exercise({ goal: translate(goal.say) })}</p>}
         </>
       }
@@ -116,6 +119,6 @@ function OfPart({ part, number, made, of, onBack }: OfPartProps) {
       <Button variant="outline" className="self-start" onClick={onBack}>
         {strings.otherPart()}
       </Button>
-    </Poster>
+    </QrPoster>
   )
 }

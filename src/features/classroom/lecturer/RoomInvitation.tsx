@@ -4,7 +4,7 @@ import { shortRoomCode } from '../../../runtime/classroom/room-code.ts'
 import type { LecturerState } from '../../../runtime/classroom/lecturer.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { codeOf, isForPhones } from '../../qr-code/code.ts'
+import { encodeQrCode, isReachableFromPhones } from '../../qr-code/encode.ts'
 import { QrCode } from '../../qr-code/QrCode.tsx'
 import { hallAddress, site } from '../../share/site.ts'
 import { recountResponses, useRoom } from './room-store.ts'
@@ -25,7 +25,7 @@ const joinUrl = hallAddress ? `${hallAddress}room` : `${pageUrl}?room`
 export function RoomInvitation({ lecturer, questionId, hasNobodyJoined }: RoomInvitationProps) {
   const { code, isOwn, content } = lecturer
   const problem = useRoom(describeRoomProblem)
-  const modules = useMemo(() => codeOf(`${pageUrl}?room=${code}`), [code])
+  const modules = useMemo(() => encodeQrCode(`${pageUrl}?room=${code}`), [code])
   const shortCode = shortRoomCode(code)
   const floodedId = [questionId, content.exercise?.id].find(
     (id) => id !== undefined && isResponseLimitReached(lecturer.inbox, id),
@@ -33,7 +33,7 @@ export function RoomInvitation({ lecturer, questionId, hasNobodyJoined }: RoomIn
   const isTooLong = questionId !== undefined && content.moment === undefined && lecturer.status === 'open'
   return (
     <>
-      {isOwn && isForPhones && (
+      {isOwn && isReachableFromPhones && (
         <>
           {modules && <QrCode label={strings.scan()} modules={modules} />}
           <p dir="ltr" className="wall-address">

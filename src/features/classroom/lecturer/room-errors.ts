@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { isForPhones } from '../../qr-code/code.ts'
+import { isReachableFromPhones } from '../../qr-code/encode.ts'
 import { brokerConfig } from '../room-config.ts'
 import { useRoom, type RoomState } from './room-store.ts'
 import { strings } from './strings.ts'
@@ -12,7 +12,7 @@ export function describeRoomProblem({ lecturer, error }: RoomState): string | un
   if (error === 'mute') return strings.broadcastsDropped()
   if (error === 'unreachable') return lecturer.isOwn ? strings.connectionLost() : strings.unreachable()
   if (!lecturer.isOwn) return strings.opening()
-  return isForPhones ? undefined : strings.notForPhones()
+  return isReachableFromPhones ? undefined : strings.notForPhones()
 }
 
 /** How long an empty room is normal: students need time to take out their phones. */

@@ -8,53 +8,51 @@ import { Run } from '../../runtime/run.ts'
 import { addOp } from '../scenario-editor/edits/workload.ts'
 import { linkWith } from '../share/linkTo.ts'
 import { openPreset } from '../../ui/state/workspace.ts'
-import { addressBytesMax, codeOf, pathOf, type Modules } from './code.ts'
+import { MAX_QR_URL_BYTES, encodeQrCode, qrToSvgPath, type QrModules } from './encode.ts'
 import { fresh } from '../scenario-editor/begin.ts'
 
 const HOST = 'https://somebody.example.org/faultline/at/'
 const letters = fc.constantFrom('A', 'b', '0', '9', '_', '-', '#', '/', ':', '.')
 
-/** What a camera makes of it, from a picture with so many pixels a module. */
-function decode(modules: Modules, scale = 3) {
+/** Scans a code that is rendered at `scale` pixels per module. */
+function decode(modules: QrModules, scale = 3) {
   const size = modules.length * scale
   const pixels = new Uint8ClampedArray(4 * size * size)
-  for (let place = 0; place < size * size; place++) {
-    const isDark = modules[Math.floor(place / size / scale)]?.[Math.floor((place % size) / scale)]
-    pixels.fill(isDark ? 0 : 255, 4 * place, 4 * place + 3)
+  for (let i = 0; i < size * size; i++) {
+    const isDark = modules[Math.floor(i / size / scale)]?.[Math.floor((i % size) / scale)]
+    pixels.fill(isDark ? 0 : 255, 4 * i, 4 * i + 3)
   }
   return jsQR(pixels, size, size)
 }
 
-describe('a camera reads the address in a QR code', () => {
-  test('whatever the address, up to the longest', () => {
-    const addresses = fc
-      .string({ unit: letters, minLength: 1, maxLength: addressBytesMax - 1 })
-      .map((text) => `${text}a`)
+describe('encodeQrCode', () => {
+  test('round-trips any URL up to the maximum length', () => {
+    const urls = fc.string({ unit: letters, minLength: 1, maxLength: MAX_QR_URL_BYTES - 1 }).map((text) => `${text}a`)
     fc.assert(
-      fc.property(addresses, (address) => {
-        const code = codeOf(address)
-        expect(code && decode(code)?.data).toBe(address)
+      fc.property(urls, (url) => {
+        const code = encodeQrCode(url)
+        expect(code && decode(code)?.data).toBe(url)
       }),
       { numRuns: 60, seed: 1 },
     )
   })
 
-  test('the longest needs version 12, and one byte more is too long', () => {
-    const longest = HOST.padEnd(addressBytesMax, 'a')
-    const code = codeOf(longest)
+  test('uses version 12 for the longest URL and rejects one more byte', () => {
+    const longest = HOST.padEnd(MAX_QR_URL_BYTES, 'a')
+    const code = encodeQrCode(longest)
     expect(code && decode(code)).toMatchObject({ version: 12, data: longest })
-    expect(codeOf(`${longest}a`)).toBeUndefined()
-    expect(codeOf('ä'.repeat(184))).toBeUndefined()
+    expect(encodeQrCode(`${longest}a`)).toBeUndefined()
+    expect(encodeQrCode('ä'.repeat(184))).toBeUndefined()
   })
 })
 
-test('the path fills the dark modules and no others', () => {
+test('qrToSvgPath fills exactly the dark modules', () => {
   const rows = ['#..##', '.....', '#####', '.#.#.']
-  const modules: Modules = rows.map((row) => Array.from(row, (sign) => sign === '#'))
-  expect(pathOf(modules)).toBe('M0 0h1v1H0zM3 0h2v1H3zM0 2h5v1H0zM1 3h1v1H1zM3 3h1v1H3z')
+  const modules: QrModules = rows.map((row) => Array.from(row, (char) => char === '#'))
+  expect(qrToSvgPath(modules)).toBe('M0 0h1v1H0zM3 0h2v1H3zM0 2h5v1H0zM1 3h1v1H1zM3 3h1v1H3z')
 })
 
-test('a cluster of one’s own has one, with three stops, a question and two faults', async () => {
+test('a custom scenario with three stops, a question and two faults fits in a QR code', async () => {
   const raft = await loadProtocol('raft')
   const origin = addOp(fresh(raft).scenario, raft)
   const player = createPlayer({ run: Run.create(origin, raft), at: 500_000 })
@@ -76,21 +74,21 @@ test('a cluster of one’s own has one, with three stops, a question and two fau
   })
   player.seekToStart()
   const link = await linkWith('K7QX', { origin, isPreset: false, protocol: raft, player })
-  expect(codeOf(`${HOST}${link}`)).toBeDefined()
+  expect(encodeQrCode(`${HOST}${link}`)).toBeDefined()
 })
 
-describe('every scenario has a code for the last row, at any moment, with a few faults of one’s own', () => {
+describe('every scenario with two added faults fits in a QR code', () => {
   test.each(scenarioIds)('%s', async (id) => {
-    for (const share of [0.2, 0.8]) {
-      const work = await openPreset(id)
-      const { player } = work
+    for (const fraction of [0.2, 0.8]) {
+      const workspace = await openPreset(id)
+      const { player } = workspace
       const { endsAt, nodes } = player.run().plan
-      player.seek(Math.round(share * endsAt))
+      player.seek(Math.round(fraction * endsAt))
       const [first, second] = nodes
-      if (!first || !second) throw new Error('a scenario has nodes')
+      if (!first || !second) throw new Error('Expected at least two nodes')
       player.intervene({ do: 'crash', node: first.id })
       player.intervene({ do: 'cut', from: second.id, to: first.id })
-      expect(codeOf(`${HOST}${await linkWith('K7QX', work)}`)).toBeDefined()
+      expect(encodeQrCode(`${HOST}${await linkWith('K7QX', workspace)}`)).toBeDefined()
     }
   })
 })

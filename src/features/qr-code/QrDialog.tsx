@@ -1,0 +1,149 @@
+import { useEffect, useMemo, useState, type ReactNode } from 'react'
+import type { Lecture } from '../../runtime/lecture/lecture.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { Icon } from '../../ui/components/Icon.tsx'
+import { Modal } from '../../ui/components/FullPageDialog.tsx'
+import { useWorkspace } from '../../ui/state/usePlayer.ts'
+import { isLecturePart, useLecturePosition } from '../../ui/state/lecture-position.ts'
+import { LectureQrCode } from './LectureQrCode.tsx'
+import { leaveCode, useCoded } from '../share/qr-state.ts'
+import { strings } from './strings.ts'
+import './qr.css'
+import { formatTime } from '../../view-model/scene/display-names.ts'
+import { translate } from '../../lib/i18n.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { useLink } from '../share/useLink.ts'
+import { QrPoster } from './QrPoster.tsx'
+import { withoutCustomStops, withoutUserEdits } from './shorten-link.ts'
+import { fitsInQrCode } from './encode.ts'
+import { peekChecksum } from '../share/linkTo.ts'
+
+/** Keys that close the dialog: the shortcut that opens it, and the two keys of a presentation clicker. */
+const closingKeys = ['e', 'PageUp', 'PageDown']
+
+/** Full-page dialog with a QR code for the current moment or a lecture. Pauses the run. */
+export function QrDialog() {
+  const workspace = useWorkspace()
+  const lecture = useCoded((state) => state.lecture)
+  const currentLecture = useLecturePosition((state) => state.lecture)
+  useEffect(() => workspace.player.pause(), [workspace])
+  return (
+    <Modal
+      aria-label={strings.page()}
+      className="qr-page"
+      onKeyDown={({ key, currentTarget }) => closingKeys.includes(key) && currentTarget.close()}
+      onClick={({ target, currentTarget }) => {
+        const isInteractive = target instanceof Element && target.closest('button, .qr-address') !== null
+        if (!isInteractive) currentTarget.close()
+        // The clicked button may unmount, and key events would then miss the dialog.
+        else currentTarget.focus()
+      }}
+      // Return to the drawer that opened the dialog.
+      onClose={() => leaveCode(lecture && !isLecturePart(workspace) ? 'lecture' : null)}
+    >
+      <Button
+        variant="outline"
+        className="qr-close"
+        aria-label={strings.close()}
+        onClick={({ currentTarget }) => currentTarget.closest('dialog')?.close()}
+      >
+        <Icon name="close" />
+      </Button>
+      {lecture ? (
+        <LectureQrCode lecture={lecture}>
+          {isLecturePart(workspace) && <SwitchButton text={strings.showMoment()} lecture={null} />}
+        </LectureQrCode>
+      ) : (
+        <RunQrCode workspace={workspace}>
+          {currentLecture && isLecturePart(workspace) && (
+            <SwitchButton text={strings.showLecture()} lecture={currentLecture} />
+          )}
+        </RunQrCode>
+      )}
+    </Modal>
+  )
+}
+
+const SwitchButton = ({ text, lecture }: { text: string; lecture: Lecture | null }) => (
+  <Button variant="outline" className="self-start" onClick={() => useCoded.setState({ lecture })}>
+    {text}
+  </Button>
+)
+
+/** A substitute for a run whose link is too long. */
+interface ShortenedRun {
+  readonly workspace: Workspace
+  readonly description: string
+}
+
+/** Shows the QR code of the current moment, or offers shorter alternatives if the link is too long. */
+function RunQrCode({ workspace, children }: { workspace: Workspace; children: ReactNode }) {
+  const [shortened, setShortened] = useState<ShortenedRun>()
+  const shown = shortened?.workspace ?? workspace
+  const result = useLink(shown)
+  const { timeline, plan } = shown.player.run()
+  return (
+    <QrPoster
+      title={translate(plan.scenario.title)}
+      result={result}
+      description={shortened?.description ?? strings.scan()}
+      fallbackDrawer="share"
+      shortenOptions={<ShortenOptions workspace={workspace} onChoose={setShortened} />}
+      details={
+        <>
+          <p className="text-20">{strings.pausedAt({ time: formatTime(shown.player.getState().at, plan) })}</p>
+          <output aria-label={strings.checksum()} className="qr-checksum">
+            {peekChecksum(timeline)}
+          </output>
+        </>
+      }
+    >
+      {children}
+    </QrPoster>
+  )
+}
+
+interface ShortenOptionsProps {
+  readonly workspace: Workspace
+  readonly onChoose: (shortened: ShortenedRun) => void
+}
+
+function ShortenOptions({ workspace, onChoose }: ShortenOptionsProps) {
+  const [withoutStops, original] = useMemo(
+    () => [withoutCustomStops(workspace), withoutUserEdits(workspace)],
+    [workspace],
+  )
+  return (
+    <>
+      {withoutStops && (
+        <ShortenButton
+          text={strings.showWithoutStops()}
+          workspace={withoutStops}
+          description={strings.stopsOmitted()}
+          onChoose={onChoose}
+        />
+      )}
+      <ShortenButton
+        text={strings.showWithoutEdits()}
+        workspace={original}
+        description={strings.editsOmitted()}
+        onChoose={onChoose}
+      />
+    </>
+  )
+}
+
+interface ShortenButtonProps extends ShortenedRun, Pick<ShortenOptionsProps, 'onChoose'> {
+  readonly text: string
+}
+
+/** Button that selects a shortened run. Renders nothing if that link is also too long. */
+function ShortenButton({ text, workspace, description, onChoose }: ShortenButtonProps) {
+  const result = useLink(workspace)
+  if (!result || 'problem' in result || !fitsInQrCode(result.link)) return null
+  return (
+    <Button variant="outline" onClick={() => onChoose({ workspace, description })}>
+      {text}
+    </Button>
+  )
+}

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest'
+import type { Stop } from '../../core/engine/scenario.ts'
+import { linkTo } from '../share/linkTo.ts'
+import { loadProtocol } from '../../content/protocol-registry.ts'
+import { createPlayer } from '../../runtime/player/player.ts'
+import { Run } from '../../runtime/run.ts'
+import { openPreset, openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
+import { MAX_QR_URL_BYTES, utf8ByteLength } from './encode.ts'
+import { withoutCustomStops, withoutUserEdits } from './shorten-link.ts'
+import { fresh } from '../scenario-editor/begin.ts'
+
+const stops: readonly Stop[] = ['one', 'two', 'three'].map((name, i) => ({
+  when: 500 * i,
+  say: `What a lecturer says at stop ${name}, in as many words as it takes (${name.repeat(40)}).`,
+}))
+
+async function createAnnotatedWorkspace() {
+  const workspace = await openPreset('E1')
+  workspace.player.seek(1_000_000)
+  workspace.player.intervene({ do: 'crash', node: 'n2' })
+  workspace.player.annotate({ title: 'Mine', stops })
+  return workspace
+}
+
+test('withoutCustomStops keeps the run and the moment, and fits in a QR code', async () => {
+  const workspace = await createAnnotatedWorkspace()
+  const shorter = withoutCustomStops(workspace)
+  if (!shorter) throw new Error('Expected a shortened workspace')
+  const run = shorter.player.run()
+  const { scenario, script } = workspace.player.run().plan
+  expect(run.plan.script).toEqual(script)
+  expect(run.timeline.checksum()).toBe(workspace.player.run().timeline.checksum())
+  expect(shorter.player.getState().at).toBe(1_000_000)
+  expect(run.plan.scenario.title).toBe('The spare master')
+  expect(run.plan.scenario.stops).not.toEqual(scenario.stops)
+  expect(utf8ByteLength(await linkTo(shorter))).toBeLessThan(MAX_QR_URL_BYTES / 2)
+})
+
+test('withoutCustomStops removes all stops from a custom scenario', async () => {
+  const raft = await loadProtocol('raft')
+  const scenario = { ...fresh(raft).scenario, stops }
+  const player = createPlayer({ run: Run.create(scenario, raft), at: 500_000 })
+  player.intervene({ do: 'crash', node: 'n2' })
+  const workspace: Workspace = { origin: scenario, isPreset: false, protocol: raft, player }
+  const shorter = withoutCustomStops(workspace)
+  if (!shorter) throw new Error('Expected a shortened workspace')
+  const link = await linkTo(shorter)
+  expect(utf8ByteLength(link)).toBeLessThan(MAX_QR_URL_BYTES / 2)
+  const opened = await openSharedLink(link)
+  expect(opened.shared?.checksum).toBe(player.run().timeline.checksum())
+  expect(opened.player.run().plan).toMatchObject({
+    script: player.run().plan.script,
+    scenario: { stops: [] },
+  })
+})
+
+test('withoutUserEdits restores the original title and script', async () => {
+  const { plan } = withoutUserEdits(await createAnnotatedWorkspace()).player.run()
+  expect(plan.scenario.title).toBe('The spare master')
+  expect(plan.script).toHaveLength(2)
+})
+
+test('withoutCustomStops returns undefined if the title and stops are unchanged', async () => {
+  const workspace = await openPreset('E1')
+  workspace.player.intervene({ do: 'crash', node: 'n2' })
+  expect(withoutCustomStops(workspace)).toBeUndefined()
+})

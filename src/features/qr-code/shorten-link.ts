@@ -1,0 +1,57 @@
+import { applyVariant } from '../../core/engine/parse-scenario.ts'
+import type { Run } from '../../runtime/run.ts'
+import { createSingleRunWorkspace, getShownRunSource, type Workspace } from '../../ui/state/workspace.ts'
+import { toAudienceLecture, encodeLecture } from '../../runtime/share-link/lecture-link.ts'
+import { decodeRunLink, encodeRunLink } from '../../runtime/share-link/run-link.ts'
+import type { Lecture, LecturePart } from '../../runtime/lecture/lecture.ts'
+
+/** Returns a workspace with the shown run's original scenario at the same moment, without user edits. */
+export const withoutUserEdits = (workspace: Workspace): Workspace =>
+  createSingleRunWorkspace(workspace.player.getState().at, workspace, getAuthoredRun(workspace))
+
+/** Drops custom stops to shorten the link (a library scenario gets its own back). `undefined` if unchanged. */
+export function withoutCustomStops(workspace: Workspace): Workspace | undefined {
+  const run = workspace.player.run()
+  const { scenario } = run.plan
+  const { origin, isPreset } = getShownRunSource(workspace)
+  const { title, stops = [] } = isPreset ? getAuthoredRun(workspace).plan.scenario : { title: scenario.title }
+  const isUnchanged = JSON.stringify([title, stops]) === JSON.stringify([scenario.title, scenario.stops ?? []])
+  if (isUnchanged) return undefined
+  const short = createSingleRunWorkspace(workspace.player.getState().at, workspace, run.annotate({ title, stops }))
+  return isPreset ? short : { ...short, origin: { ...origin, stops } }
+}
+
+function getAuthoredRun(workspace: Workspace): Run {
+  const { origin, variant } = getShownRunSource(workspace)
+  return workspace.player.run().derive(variant === undefined ? origin : applyVariant(origin, variant))
+}
+
+/** An audience link to a single lecture part, including its exercise. */
+export interface LecturePartLink {
+  readonly link: string
+  /** True if the run's custom stops were dropped to make the link fit. */
+  readonly areStopsOmitted: boolean
+}
+
+/** Returns a link to one lecture part, or `undefined` if it does not fit even without stops. */
+export function createLecturePartLink(part: LecturePart, fits: (link: string) => boolean): LecturePartLink | undefined {
+  const full = encodePart(part)
+  if (fits(full)) return { link: full, areStopsOmitted: false }
+  const short = encodePart(withoutStops(part))
+  return fits(short) ? { link: short, areStopsOmitted: true } : undefined
+}
+
+const encodePart = (part: LecturePart): string => {
+  const lecture: Lecture = { lecture: 1, title: '', parts: [part] }
+  return encodeLecture(toAudienceLecture(lecture))
+}
+
+/** Removes a part's custom stops. Also drops `from` and `to`, which refer to those stops. */
+function withoutStops({ from: _from, to: _to, ...part }: LecturePart): LecturePart {
+  if (part.run === undefined) return part
+  const { retold: _retold, ...run } = decodeRunLink(part.run)
+  const { stops: _stops, ...edits } = run.edits
+  const { base } = run
+  const ownBase = 'scenario' in base && { base: { scenario: { ...base.scenario, stops: [] } } }
+  return { ...part, run: encodeRunLink({ ...run, ...ownBase, edits }) }
+}
