@@ -22,7 +22,7 @@ const { whole: isWhole } = parseArgs({ options: { whole: { type: 'boolean', defa
 /** Each plays thousands of runs or histories, of what other tests hold by examples. */
 const longest = [
   'src/features/book/interactive/lab-link.test.ts',
-  'src/features/runs/compare/verdict.test.ts',
+  'src/features/runs/compare/fix-summary.test.ts',
   'src/features/share/foreign.test.ts',
   'src/content/knobs-and-rules.test.ts',
   'src/core/checkers/sequential/check.random.test.ts',

@@ -26,9 +26,9 @@ import { strings } from '../ui/strings.ts'
 const Inspector = lazyComponent(() => import('../features/inspector/Inspector.tsx'), 'Inspector')
 const NoticeBar = lazyComponent(() => import('../ui/notifications/NoticeBar.tsx'), 'NoticeBar')
 const LogsOnly = lazyComponent(() => import('../features/log-view/LogView.tsx'), 'LogView')
-const Compare = lazyComponent(() => import('../features/runs/compare/Compare.tsx'), 'Compare')
-const WithTheFix = lazyComponent(() => import('../features/runs/compare/WithTheFix.tsx'), 'WithTheFix')
-const WhoseTime = lazyComponent(() => import('../features/runs/compare/Compare.tsx'), 'WhoseTime')
+const Compare = lazyComponent(() => import('../features/runs/compare/CompareView.tsx'), 'CompareView')
+const WithTheFix = lazyComponent(() => import('../features/runs/compare/FixBanner.tsx'), 'FixBanner')
+const WhoseTime = lazyComponent(() => import('../features/runs/compare/CompareView.tsx'), 'TimelineRunLabel')
 const Rail = lazyComponent(() => import('../ui/stage/tools/Toolbar.tsx'), 'Toolbar')
 const RunControls = lazyComponent(() => import('../features/runs/compare/RunControls.tsx'), 'RunControls')
 const MoreControls = lazyComponent<'MoreControls', { children: ReactNode }>(

@@ -1,8 +1,8 @@
-import { treeOf, type Branch } from './tree.ts'
+import { buildRunTree, type RunTreeNode } from './run-tree.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { useId, useState } from 'react'
 import type { RunEntry } from '../../runtime/player/run-list.ts'
-import { runText } from './compare/pair.ts'
+import { getRunLabel } from './compare/compared-runs.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon, ViolationIcon } from '../../ui/components/Icon.tsx'
 import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
@@ -17,36 +17,35 @@ import type { Run } from '../../runtime/run.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
 import type { Player } from '../../runtime/player/player.ts'
 
-/** Every run, under the one that it was made of: which is shown, what they are called, which of them are out of sight. */
 export function RunsPanel() {
   const { runs } = usePlayerState()
   const openDrawer = useUi((ui) => ui.openDrawer)
-  const group = useId()
+  const radioGroup = useId()
   return (
     <DrawerPanel title={strings.title()} onClose={() => openDrawer(null)}>
       <fieldset className="min-w-0">
         <legend className="sr-only">{strings.shown()}</legend>
         <ul>
-          {treeOf(runs).map((branch) => (
-            <Limb key={branch.entry.id} branch={branch} group={group} />
+          {buildRunTree(runs).map((node) => (
+            <RunSubtree key={node.entry.id} node={node} radioGroup={radioGroup} />
           ))}
         </ul>
       </fieldset>
       {runs.length === 1 && <p className="mt-4 text-14 text-muted">{strings.onlyOne()}</p>}
-      <Pruned />
+      <PrunedRuns />
     </DrawerPanel>
   )
 }
 
-function Limb({ branch, group }: { branch: Branch<RunEntry>; group: string }) {
-  const { entry, index, branches } = branch
+function RunSubtree({ node, radioGroup }: { node: RunTreeNode<RunEntry>; radioGroup: string }) {
+  const { entry, index, children } = node
   return (
     <li className="limb">
-      <Leaf entry={entry} index={index} group={group} />
-      {branches.length > 0 && (
+      <RunItem entry={entry} index={index} radioGroup={radioGroup} />
+      {children.length > 0 && (
         <ul className="limbs">
-          {branches.map((each) => (
-            <Limb key={each.entry.id} branch={each} group={group} />
+          {children.map((child) => (
+            <RunSubtree key={child.entry.id} node={child} radioGroup={radioGroup} />
           ))}
         </ul>
       )}
@@ -54,7 +53,7 @@ function Limb({ branch, group }: { branch: Branch<RunEntry>; group: string }) {
   )
 }
 
-function Pruned() {
+function PrunedRuns() {
   const player = usePlayer()
   const { runs } = usePlayerState()
   const pruned = runs.flatMap((entry, index) => (entry.isHidden ? [{ entry, index }] : []))
@@ -71,11 +70,11 @@ function Pruned() {
           return (
             <li key={id} className="flex items-center justify-between gap-3 border-b border-line py-1">
               <div className="min-w-0 text-14">
-                <p className="font-semibold wrap-anywhere">{runText(entry)}</p>
+                <p className="font-semibold wrap-anywhere">{getRunLabel(entry)}</p>
                 <p className="text-muted">
                   {describeFork(
                     entry,
-                    runs.find((each) => each.id === entry.parent),
+                    runs.find((other) => other.id === entry.parent),
                   )}
                 </p>
               </div>
@@ -94,30 +93,28 @@ function Pruned() {
   )
 }
 
-interface LeafProps {
+interface RunItemProps {
   readonly entry: RunEntry
   readonly index: number
-  /** The name of the radio buttons. */
-  readonly group: string
+  readonly radioGroup: string
 }
 
-/** One run of the tree: what it is called, by what it parted, how it stands, and what can be done with it. */
-function Leaf({ entry, index, group }: LeafProps) {
+function RunItem({ entry, index, radioGroup }: RunItemProps) {
   const player = usePlayer()
   const { runs, shown, beside } = usePlayerState()
   const [isRenaming, setRenaming] = useState(false)
   const { id, name, parent } = entry
   const isShown = index === shown
-  const isLast = runs.every((each, i) => each.isHidden || i === index)
+  const isOnlyRun = runs.every((other, i) => other.isHidden || i === index)
   const isCompared = beside?.index === index
   return (
     <div className="leaf">
       <label className="leaf-choice">
         <input
           type="radio"
-          name={group}
+          name={radioGroup}
           className="sr-only"
-          aria-label={runText(entry)}
+          aria-label={getRunLabel(entry)}
           checked={isShown}
           onChange={() => player.show(index)}
         />
@@ -131,10 +128,10 @@ function Leaf({ entry, index, group }: LeafProps) {
           <span className="block text-14 text-muted">
             {describeFork(
               entry,
-              runs.find((each) => each.id === parent),
+              runs.find((other) => other.id === parent),
             )}
           </span>
-          <BrokenSoFar index={index} />
+          <ViolationCount index={index} />
         </span>
       </label>
       {isRenaming && (
@@ -168,7 +165,7 @@ function Leaf({ entry, index, group }: LeafProps) {
             {strings.compare()}
           </Button>
         )}
-        {!isLast && (
+        {!isOnlyRun && (
           <Button
             variant="link"
             className="text-14"
@@ -183,52 +180,51 @@ function Leaf({ entry, index, group }: LeafProps) {
   )
 }
 
-/** As far as it was shown. */
-function BrokenSoFar({ index }: { index: number }) {
-  const broken = usePlayerSelector((player) => {
+function ViolationCount({ index }: { index: number }) {
+  const count = usePlayerSelector((player) => {
     const entry = player.getState().runs[index]
-    return entry && entry.frontier.step > 0 ? brokenIn(entry.frontier, entry.run) : undefined
+    return entry && entry.frontier.step > 0 ? countViolations(entry.frontier, entry.run) : undefined
   })
-  if (broken === undefined) return <span className="block text-14 text-muted">{strings.notPlayed()}</span>
-  if (broken === 0) {
+  if (count === undefined) return <span className="block text-14 text-muted">{strings.notPlayed()}</span>
+  if (count === 0) {
     return (
       <span className="block text-14 text-muted">
         <span aria-hidden="true" className="font-bold text-committed">
           ✓{' '}
         </span>
-        {strings.nothingBroken()}
+        {strings.noViolations()}
       </span>
     )
   }
   return (
     <span className="flex items-center gap-1.5 text-14 font-semibold">
       <ViolationIcon size={16} />
-      {strings.broken({ count: broken })}
+      {strings.broken({ count })}
     </span>
   )
 }
 
-/** How many promises a run has broken as far as it was shown: judging takes its time. */
-const brokenIn = memoizeWeak(
+/** Memoized because running the checkers is expensive. */
+const countViolations = memoizeWeak(
   (frontier: Moment, run: Run) => verdictsAt(run, frontier).filter(({ holds }) => holds === false).length,
 )
 
-const idOf = (player: Player, index: number): string => player.getState().runs[index]?.id ?? ''
+const getRunId = (player: Player, index: number): string => player.getState().runs[index]?.id ?? ''
 
-const tell = (text: string): void => useUi.getState().showToast({ text, undo: true })
+const showUndoToast = (text: string): void => useUi.getState().showToast({ text, undo: true })
 
 function renameRun(player: Player, index: number, name: string): void {
-  const id = idOf(player, index)
+  const id = getRunId(player, index)
   player.rename(index, name)
-  tell(name === '' ? strings.isNameless({ id }) : strings.isNamed({ id, name }))
+  showUndoToast(name === '' ? strings.nameClearedToast({ id }) : strings.renamedToast({ id, name }))
 }
 
 function pruneRun(player: Player, index: number): void {
   player.hide(index)
-  tell(strings.isPruned({ id: idOf(player, index) }))
+  showUndoToast(strings.prunedToast({ id: getRunId(player, index) }))
 }
 
 function restoreRun(player: Player, index: number): void {
   player.restore(index)
-  tell(strings.isRestored({ id: idOf(player, index) }))
+  showUndoToast(strings.restoredToast({ id: getRunId(player, index) }))
 }

@@ -7,7 +7,7 @@ export const strings = defineStrings('runs', {
   onlyOne: 'There is one run so far. An act in the past starts another and keeps this one.',
 
   broken: { one: '{count} promise broken', other: '{count} promises broken' },
-  nothingBroken: 'nothing broken so far',
+  noViolations: 'nothing broken so far',
   notPlayed: 'not played yet',
 
   rename: 'Rename',
@@ -21,8 +21,8 @@ export const strings = defineStrings('runs', {
   restoreRun: 'Restore run {id}',
   pruned: { one: '{count} pruned run', other: '{count} pruned runs' },
 
-  isNamed: 'Run {id} is called “{name}”.',
-  isNameless: 'Run {id} has no name any more.',
-  isPruned: 'Run {id} is out of sight.',
-  isRestored: 'Run {id} is back.',
+  renamedToast: 'Run {id} is called “{name}”.',
+  nameClearedToast: 'Run {id} has no name any more.',
+  prunedToast: 'Run {id} is out of sight.',
+  restoredToast: 'Run {id} is back.',
 })

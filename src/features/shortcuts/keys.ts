@@ -1,6 +1,6 @@
 import type { Player } from '../../runtime/player/player.ts'
 import { intervene } from '../../ui/state/intervene.ts'
-import { toggleCompare } from '../runs/compare/pair.ts'
+import { toggleCompare } from '../runs/compare/compared-runs.ts'
 import { addStopHere } from '../stop-editor/store.ts'
 import { toggleLogs } from '../log-view/log-view-state.ts'
 import { presentationKeys } from '../presentation/shortcuts.ts'

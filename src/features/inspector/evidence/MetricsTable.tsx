@@ -3,7 +3,7 @@ import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { usePrice } from '../../runs/compare/fix-cost.ts'
+import { useFixCost } from '../../runs/compare/fix-cost.ts'
 import { getFixedRun, findFixPair } from '../../../ui/state/variant-runs.ts'
 import { getMetricLabel, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
@@ -41,7 +41,7 @@ function FixCostLine() {
   const { runs, shown } = usePlayerState()
   const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
   const pair = fix?.price && findFixPair(runs, shown, workspace)
-  const cost = usePrice(pair)
+  const cost = useFixCost(pair)
   const isUntried = fix?.price && !pair && getFixedRun(workspace.player.run(), workspace) !== undefined
   if (!fix?.price || !(cost || isUntried)) return null
   const text = cost?.text ?? ('words' in fix.price ? translate(fix.price.words) : strings.fixNotTried())

@@ -17,7 +17,7 @@ import type { Stop } from '../../../core/engine/scenario.ts'
 import type { StopAnswer } from '../../../runtime/player/session.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 
-const CompareSides = lazyComponent(() => import('../../runs/compare/Sides.tsx'), 'Sides')
+const CompareSides = lazyComponent(() => import('../../runs/compare/CompareSides.tsx'), 'CompareSides')
 
 /** Shows the current stage, a preview of the next stop, and the speaker notes. */
 export function SpeakerView() {

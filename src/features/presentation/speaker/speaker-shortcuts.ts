@@ -1,5 +1,5 @@
 import type { Player } from '../../../runtime/player/player.ts'
-import { toggleCompare } from '../../runs/compare/pair.ts'
+import { toggleCompare } from '../../runs/compare/compared-runs.ts'
 import { digitKeys, toggleBlackout } from '../shortcuts.ts'
 import { listenForShortcuts, controlHandlesKey } from '../../../ui/browser/keyboard-shortcuts.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'

@@ -1,13 +1,12 @@
 import { Button } from '../../../ui/components/Button.tsx'
 import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
-import { toggleCompare } from './pair.ts'
+import { toggleCompare } from './compared-runs.ts'
 import { strings } from './strings.ts'
 
-/** Once there are two runs. */
 export function CompareButton() {
   const player = usePlayer()
   const { runs, beside } = usePlayerState()
-  if (runs.filter(({ isHidden: isPruned }) => !isPruned).length < 2) return null
+  if (runs.filter(({ isHidden }) => !isHidden).length < 2) return null
   return (
     <Button
       variant="outline"

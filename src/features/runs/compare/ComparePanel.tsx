@@ -5,9 +5,9 @@ import { DrawerPanel } from '../../../ui/components/DrawerPanel.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { differencesAt } from './Side.tsx'
-import { runText, usePair } from './pair.ts'
-import { Guarantees, Table } from './Guarantees.tsx'
+import { diffComparedNodes } from './CompareSide.tsx'
+import { getRunLabel, useComparedRuns } from './compared-runs.ts'
+import { RunResultTables, ComparisonTable } from './RunResultTables.tsx'
 import { strings } from './strings.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
@@ -15,31 +15,30 @@ import { complain } from '../../share/open.ts'
 import { openSharedLink } from '../../../ui/state/workspace.ts'
 import { compareWithVariant } from '../../../ui/state/variant-runs.ts'
 
-/** So many differences of one node are worth reading. */
-const MOST = 6
+const MAX_DIFFS_PER_NODE = 6
 
-const rowsOf = (differences: readonly RunDifference[]) =>
-  differences.map((one) => ({ id: Object.values(one).join(), ...one }))
+const toRows = (differences: readonly RunDifference[]) =>
+  differences.map((diff) => ({ id: Object.values(diff).join(), ...diff }))
 
-/** Two runs in words: what they were given, where they stand, what they kept, and what it cost. */
+/** Compares two runs in detail: guarantees, metrics, setup and node state. */
 export function ComparePanel() {
   const player = usePlayer()
-  const pair = usePair()
-  const nodes = usePlayerSelector(() => differencesAt(player))
+  const pair = useComparedRuns()
+  const nodes = usePlayerSelector(() => diffComparedNodes(player))
   const openDrawer = useUi((ui) => ui.openDrawer)
   const close = () => openDrawer(null)
   if (!pair) return null
   const [a, b] = pair
-  const heads = [runText(a), runText(b)] as const
-  const setting = diffRunSetups(a.run.plan, b.run.plan)
+  const headers = [getRunLabel(a), getRunLabel(b)] as const
+  const setupDiffs = diffRunSetups(a.run.plan, b.run.plan)
   return (
     <DrawerPanel title={strings.inDetail()} onClose={close}>
-      <Guarantees pair={pair} />
-      <Section title={strings.setting()}>
-        {setting.length === 0 ? (
-          <p className="text-14 text-muted">{strings.settingSame()}</p>
+      <RunResultTables pair={pair} />
+      <Section title={strings.setup()}>
+        {setupDiffs.length === 0 ? (
+          <p className="text-14 text-muted">{strings.setupSame()}</p>
         ) : (
-          <Table caption={strings.setting()} rows={rowsOf(setting)} heads={heads} />
+          <ComparisonTable caption={strings.setup()} rows={toRows(setupDiffs)} headers={headers} />
         )}
       </Section>
       <Section title={strings.states()}>
@@ -47,22 +46,27 @@ export function ComparePanel() {
         {nodes.map(({ node, name, differences }) => (
           <div key={node} className="mb-4">
             <h3 className="text-14 font-bold">{name}</h3>
-            <Table caption={strings.node({ node: name })} rows={rowsOf(differences.slice(0, MOST))} heads={heads} />
-            {differences.length > MOST && (
-              <p className="pt-1 text-14 text-muted">{strings.more({ count: differences.length - MOST })}</p>
+            <ComparisonTable
+              caption={strings.node({ node: name })}
+              rows={toRows(differences.slice(0, MAX_DIFFS_PER_NODE))}
+              headers={headers}
+            />
+            {differences.length > MAX_DIFFS_PER_NODE && (
+              <p className="pt-1 text-14 text-muted">
+                {strings.more({ count: differences.length - MAX_DIFFS_PER_NODE })}
+              </p>
             )}
           </div>
         ))}
       </Section>
-      <Another />
+      <OtherRuns />
     </DrawerPanel>
   )
 }
 
-/** What else could stand on the other side: the scenario's other variants, and any run that somebody shared. */
-function Another() {
+function OtherRuns() {
   return (
-    <Section title={strings.another()}>
+    <Section title={strings.addRun()}>
       <Variants />
       <FromLink />
     </Section>
@@ -70,16 +74,16 @@ function Another() {
 }
 
 function Variants() {
-  const work = useWorkspace()
-  const { origin } = work
+  const workspace = useWorkspace()
+  const { origin } = workspace
   const { runs, shown } = usePlayerState()
-  const from = runs[shown]?.source?.origin ?? origin
-  const present = runs.filter(({ isHidden: isPruned }) => !isPruned).map(({ title }) => title)
-  // The fix has a button of its own, and the page's opening is the same story on a stage of its own.
+  const currentOrigin = runs[shown]?.source?.origin ?? origin
+  const openTitles = runs.filter(({ isHidden }) => !isHidden).map(({ title }) => title)
+  // The fix has its own button, and `opening` and `welcome` only restage the same scenario.
   const variants = (origin.variants ?? []).filter(
-    ({ id, title }) => !['fixed', 'opening', 'welcome'].includes(id) && !present.includes(title),
+    ({ id, title }) => !['fixed', 'opening', 'welcome'].includes(id) && !openTitles.includes(title),
   )
-  if (variants.length === 0 || from !== origin) return null
+  if (variants.length === 0 || currentOrigin !== origin) return null
   return (
     <div className="mb-3 flex flex-wrap gap-2">
       {variants.map((variant) => (
@@ -87,7 +91,7 @@ function Variants() {
           key={variant.id}
           variant="outline"
           className="text-14"
-          onClick={() => compareWithVariant(work, variant, variant.title)}
+          onClick={() => compareWithVariant(workspace, variant, variant.title)}
         >
           {translate(variant.title)}
         </Button>

@@ -4,36 +4,34 @@ import { useId } from 'react'
 import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { CompareButton } from './CompareButton.tsx'
-import { runText } from './pair.ts'
+import { getRunLabel } from './compared-runs.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { strings } from '../../../ui/timeline/transport/strings.ts'
 
-/** What there is to do with whole runs, beside the axis of time. */
 export function RunControls() {
   const { runs } = usePlayerState()
   return (
     <>
-      {runs.length > 1 && <Runs />}
+      {runs.length > 1 && <RunSelector />}
       <ShowFixButton />
     </>
   )
 }
 
-/** Which of the runs is shown, of those that are in sight; the tree of all; and two beside each other. Nothing here ever takes one away. */
-function Runs() {
+function RunSelector() {
   const player = usePlayer()
   const { runs, shown } = usePlayerState()
   const group = useId()
-  const inSight = runs.map((entry, index) => ({ entry, index })).filter(({ entry }) => !entry.isHidden)
+  const visible = runs.map((entry, index) => ({ entry, index })).filter(({ entry }) => !entry.isHidden)
   return (
     <div className="flex min-w-0 items-center gap-1">
       <fieldset className="flex h-11 max-w-64 min-w-0 items-center overflow-x-auto rounded-pill border-[1.5px] border-border px-1.5 [scrollbar-width:none]">
         <legend className="sr-only">{strings.runs()}</legend>
-        {inSight.map(({ entry, index }, place) => {
+        {visible.map(({ entry, index }, position) => {
           const { id, name, title, parent, forkedAt, run } = entry
-          const called = name || (title && translate(title))
+          const label = name || (title && translate(title))
           return (
             <label
               key={id}
@@ -44,14 +42,14 @@ function Runs() {
               <input
                 type="radio"
                 name={group}
-                aria-label={runText(entry)}
+                aria-label={getRunLabel(entry)}
                 className="sr-only"
                 checked={index === shown}
                 onChange={() => player.show(index)}
               />
               <span aria-hidden="true" className="max-w-32 truncate">
-                {place === 0 ? strings.run({ id }) : id}
-                {called && `, ${called}`}
+                {position === 0 ? strings.run({ id }) : id}
+                {label && `, ${label}`}
               </span>
             </label>
           )

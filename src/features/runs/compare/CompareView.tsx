@@ -1,0 +1,146 @@
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+import { usePlayerState, usePlayer, useWorkspace, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { useComparedRuns, stopComparing, getComparedRuns, getComparedIndexes, getRunLabel } from './compared-runs.ts'
+import { CompareSides } from './CompareSides.tsx'
+import type { CSSProperties } from 'react'
+import type { RunEntry } from '../../../runtime/player/run-list.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { useUi } from '../../../ui/state/ui-store.ts'
+import { type FixCost, useFixCost } from './fix-cost.ts'
+import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
+import { strings } from './strings.ts'
+import { formatTime } from '../../../view-model/scene/display-names.ts'
+import {
+  haveSameInitialState,
+  describeDivergence,
+  findRunDivergence,
+  type TraceDivergence,
+} from '../../../view-model/narration/compare/trace-divergence.ts'
+
+const LessonCaption = lazyComponent(() => import('../../lesson/LessonCaption.tsx'), 'LessonCaption')
+
+/** Shows two runs side by side under one playhead. At a stop, the lesson replaces the footer. */
+export function CompareView() {
+  const pair = useComparedRuns()
+  const { stop, status } = usePlayerState()
+  if (!pair) return null
+  return (
+    <div className="compare">
+      <CompareSides />
+      {stop ? <LessonCaption stop={stop} status={status} /> : <CompareFooter pair={pair} />}
+    </div>
+  )
+}
+
+function CompareFooter({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntry] }) {
+  const player = usePlayer()
+  const openDrawer = useUi((ui) => ui.openDrawer)
+  const isFix = isFixedVersion(a.run, b.run, useWorkspace())
+  const cost = useFixCost(isFix ? [a, b] : undefined)
+  return (
+    <section aria-label={cost ? strings.fixCost() : strings.divergence()} className="compare-outcome">
+      <div className="min-w-0 flex-1">
+        {cost && (
+          <>
+            <p className="text-14 font-semibold text-muted">{strings.fixCost()}</p>
+            <p className="text-24 leading-tight font-bold text-balance">{cost.text}</p>
+          </>
+        )}
+        <DivergenceNote isDetailed={!cost} />
+      </div>
+      {cost?.bars && <CostBars bars={cost.bars} />}
+      <div className="compare-ways">
+        <Button variant="filled" onClick={() => stopComparing(player)}>
+          {strings.done()}
+        </Button>
+        {isFix && (
+          <Button variant="link" className="text-14" onClick={() => tryToBreak(player, b)}>
+            {strings.breakTheFix()}
+          </Button>
+        )}
+        <Button variant="link" className="text-14" onClick={() => openDrawer('compare')}>
+          {strings.inDetail()}
+        </Button>
+      </div>
+    </section>
+  )
+}
+
+/** Leaves the comparison and rewinds the fixed run, so that the user can inject faults. */
+function tryToBreak(player: Player, entry: RunEntry): void {
+  const index = player.getState().runs.indexOf(entry)
+  player.compare(null)
+  player.show(index)
+  player.seekToStart()
+}
+
+function CostBars({ bars }: { bars: NonNullable<FixCost['bars']> }) {
+  const max = Math.max(...bars.map(({ value }) => value))
+  return (
+    <div aria-hidden="true" className="compare-bars">
+      {bars.map(({ value, text }, side) => (
+        <p key={side === 0 ? 'without' : 'with'} style={{ '--share': value / max } as CSSProperties}>
+          {text}
+        </p>
+      ))}
+    </div>
+  )
+}
+
+/** Links to the moment the runs diverge. With `isDetailed`, also describes what happens next in each. */
+function DivergenceNote({ isDetailed }: { isDetailed: boolean }) {
+  const player = usePlayer()
+  const { divergence, isFromBeginning } = usePlayerSelector((current) => {
+    const pair = getComparedRuns(current.getState())
+    return {
+      divergence: pair && findRunDivergence(pair),
+      isFromBeginning: pair !== undefined && !haveSameInitialState(pair),
+    }
+  })
+  const { plan } = player.run()
+  if (!divergence) {
+    const text = isFromBeginning ? strings.differFromStart() : strings.same()
+    return <p className={isDetailed ? 'text-20 font-bold' : 'text-14 text-muted'}>{text}</p>
+  }
+  const time = formatTime(divergence.at, plan)
+  return (
+    <>
+      <Button
+        variant="link"
+        className={isDetailed ? 'text-16' : 'text-14'}
+        aria-label={strings.seekToDivergence({ time })}
+        onClick={() => seekToDivergence(player, divergence)}
+      >
+        {time === formatTime(0, plan) ? strings.differFromStart() : strings.sameUntil({ time })}
+      </Button>
+      {isDetailed &&
+        describeDivergence(divergence, plan).map((text) => (
+          <p key={text} className="text-14">
+            {text}
+          </p>
+        ))}
+    </>
+  )
+}
+
+/** Seeks to the current run's first diverging event or, if it has none yet, to that of the other run. */
+function seekToDivergence(player: Player, { at, a, b }: TraceDivergence): void {
+  const state = player.getState()
+  const { first } = getComparedIndexes(state)?.[0] === state.shown ? a : b
+  const { timeline } = player.run()
+  player.seekToMoment(first ? timeline.momentOfStep(first.step) : timeline.momentAt(at))
+}
+
+/** Names the run that the timeline belongs to during a comparison. Hidden on small screens. */
+export function TimelineRunLabel() {
+  const { runs, shown } = usePlayerState()
+  const entry = runs[shown]
+  return (
+    entry && (
+      <p className="absolute start-6 top-2 max-w-64 truncate text-13 font-semibold max-laptop:hidden">
+        {strings.timelineOf({ run: getRunLabel(entry) })}
+      </p>
+    )
+  )
+}
