@@ -3,8 +3,8 @@ import '@fontsource-variable/atkinson-hyperlegible-mono'
 import { startTransition, StrictMode, type ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
-import { rememberLeft, slotLeft, givenBefore } from './features/saved-work/last-session.ts'
-import { linkInside } from './features/saved-work/offline/linkInside.ts'
+import { saveLastSlot, loadLastSlot, loadPresentation } from './features/saved-work/last-session.ts'
+import { readEmbeddedLink } from './features/saved-work/offline/embedded-link.ts'
 import { compareWithShared, complain } from './features/share/open.ts'
 import { openRunOrLectureLink } from './features/lecture/open-any-link.ts'
 import { isTraceLink } from './features/trace-viewer/store.ts'
@@ -64,16 +64,16 @@ async function vouched(work: Workspace, chapter: string | null): Promise<Workspa
 /** Some programs write the # of a link as %23: then it has become a part of the path, or of the query. A saved page holds its own. */
 function mendAddress(): void {
   const { href, hash } = location
-  const mended = `${href}${linkInside() ?? ''}`.replace(/%23(?=(?:part=\d+%23)?[A-Z][\w-]{8,}$)/, '#')
+  const mended = `${href}${readEmbeddedLink() ?? ''}`.replace(/%23(?=(?:part=\d+%23)?[A-Z][\w-]{8,}$)/, '#')
   if (hash === '' && mended !== href) history.replaceState(null, '', mended)
 }
 
 /** What this tab showed before it was reloaded: an address can name one run of it alone. */
 async function openLeft(): Promise<Workspace | undefined> {
-  const slot = slotLeft()
+  const slot = loadLastSlot()
   if (slot === undefined) return undefined
   try {
-    const { reopen } = await import('./features/saved-work/unpack.ts')
+    const { reopenAutosave: reopen } = await import('./features/saved-work/deserialize.ts')
     return await reopen(slot)
   } catch (error) {
     await complain(error)
@@ -99,8 +99,8 @@ async function page(): Promise<ReactNode> {
   return <App first={work} />
 }
 
-const fallen = <FatalErrorPage onReset={() => rememberLeft(undefined)} />
-const before = givenBefore()
+const fallen = <FatalErrorPage onReset={() => saveLastSlot(undefined)} />
+const before = loadPresentation()
 useUi.setState({ theme: before?.theme ?? parseThemeParam(location.search) })
 const root = document.getElementById('root')
 if (root) {

@@ -7,10 +7,10 @@ import { readText as readTyped } from '../../src/features/scenario-editor/text/r
 import { hintIn } from '../../src/features/scenario-editor/text/hint.ts'
 import { readLectureFile } from '../../src/features/lecture/lecture-file.ts'
 import { loadPartScenario } from '../../src/features/lecture/part-info.ts'
-import { isLecture, isOurs } from '../../src/features/saved-work/file.ts'
-import { openNamed, openText } from '../../src/features/saved-work/unpack.ts'
-import { packWork } from '../../src/features/saved-work/pack.ts'
-import { lecturesIn, namedIn } from '../../src/features/saved-work/records.ts'
+import { isLectureFile, isWorkspaceOrScenario } from '../../src/features/saved-work/workspace-file.ts'
+import { openNamedRecord, openFileContent } from '../../src/features/saved-work/deserialize.ts'
+import { serializeWorkspace } from '../../src/features/saved-work/serialize.ts'
+import { parseLectureRecords, parseNamedRecords } from '../../src/features/saved-work/records.ts'
 import { isTraceLink } from '../../src/features/trace-viewer/store.ts'
 import { checkCommand } from '../../src/cli/check-command.ts'
 import { simCommand } from '../../src/cli/sim-command.ts'
@@ -61,7 +61,7 @@ const asFile = (made: unknown) => [asText(made)]
 async function look(work: Workspace, breathe: () => Promise<void>): Promise<string> {
   await breathe()
   await lookAt(work.player, breathe)
-  packWork(work)
+  serializeWorkspace(work)
   return 'opened'
 }
 
@@ -196,20 +196,22 @@ const linkDoor: EntryPoint = {
 }
 
 const works = await Promise.all(
-  [['E3', 'opening'], ['F1'], ['A6']].map(async ([id = '', variant]) => packWork(await openPreset(id, variant))),
+  [['E3', 'opening'], ['F1'], ['A6']].map(async ([id = '', variant]) =>
+    serializeWorkspace(await openPreset(id, variant)),
+  ),
 )
 
 const dropped: Pick<EntryPoint, 'open'> = {
   open: async (texts, breathe) => {
     const [text = ''] = texts
-    const isWork = isOurs(text)
-    const isLesson = isLecture(text)
+    const isWork = isWorkspaceOrScenario(text)
+    const isLesson = isLectureFile(text)
     await breathe()
     if (texts.length === 1 && isLesson) {
       const lecture = await readLectureFile(text, 'file.json')
       return `${lecture.parts.length} parts`
     }
-    if (texts.length === 1 && isWork) return look(await openText(text, 'file.json'), breathe)
+    if (texts.length === 1 && isWork) return look(await openFileContent(text, 'file.json'), breathe)
     const isLog = texts.every((each) => isShivizLog(each.slice(0, 20_000)))
     await breathe()
     // From here on in a worker, which can be stopped.
@@ -350,11 +352,11 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
     texts: (made) => [asJson(made ?? null)],
     open: async ([text = ''], breathe) => {
       const record = JSON.parse(text) as unknown
-      const [kept] = lecturesIn([record])
+      const [kept] = parseLectureRecords([record])
       if (kept) parseLecture(kept.lecture)
       await breathe()
-      const [named] = namedIn([record])
-      return named ? look(await openNamed(named), breathe) : 'left out'
+      const [named] = parseNamedRecords([record])
+      return named ? look(await openNamedRecord(named), breathe) : 'left out'
     },
   },
   typed: {

@@ -9,7 +9,7 @@ import { syncNarration } from '../features/lesson/store.ts'
 import { askedInAddress } from '../features/validation/address.ts'
 import { LiveRegion } from '../ui/live-region/LiveRegion.tsx'
 import { TargetMenu } from '../ui/stage/menu/TargetMenu.tsx'
-import { keepForOffline, tellReplaced } from '../features/saved-work/offline/offline.ts'
+import { enableOfflineCache, watchForStaleVersion } from '../features/saved-work/offline/service-worker-client.ts'
 import { trackProgress, syncProgressAcrossTabs } from '../features/lesson/progress/store.ts'
 import { persistLecturePosition } from '../features/lecture/playback/sync.ts'
 import { trackSlide } from '../features/lecture/playback/track-slide.ts'
@@ -36,8 +36,8 @@ export function GlobalEffects() {
   useEffect(() => {
     if (askedInAddress() !== null) useUi.getState().openDrawer('literature')
   }, [])
-  useEffect(keepForOffline, [])
-  useEffect(tellReplaced, [])
+  useEffect(enableOfflineCache, [])
+  useEffect(watchForStaleVersion, [])
   useEffect(syncProgressAcrossTabs, [])
   useEffect(() => trackSlide(work), [work])
   useEffect(() => persistLecturePosition(work), [work])

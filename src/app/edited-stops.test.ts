@@ -7,8 +7,8 @@ import { toStandaloneScenario } from '../core/engine/parse-scenario.ts'
 import { toPortableRun } from '../runtime/player/stops.ts'
 import { openLecturePart } from '../features/lecture/open-part.ts'
 import { changeSetting } from '../features/inspector/settings/change-setting.ts'
-import { packWork } from '../features/saved-work/pack.ts'
-import { openText, openWork } from '../features/saved-work/unpack.ts'
+import { serializeWorkspace } from '../features/saved-work/serialize.ts'
+import { openFileContent, restoreWorkspace } from '../features/saved-work/deserialize.ts'
 import { linkTo } from '../features/share/linkTo.ts'
 import { openPreset, openSharedLink, type Workspace } from '../ui/state/workspace.ts'
 import { addFixRun } from '../features/lesson/compare-fix.tsx'
@@ -49,13 +49,13 @@ test('its link names the scenario that it was made of, and is short enough for a
 })
 
 test('what the browser keeps of it has the title and the stops', async () => {
-  const kept = packWork(await demo())
-  expect(toldBy(await openWork(kept, 'slot'))).toEqual({ title, stops })
+  const kept = serializeWorkspace(await demo())
+  expect(toldBy(await restoreWorkspace(kept, 'slot'))).toEqual({ title, stops })
 })
 
 test('so has a scenario file', async () => {
   const { player } = await demo()
-  const opened = await openText(JSON.stringify(player.run().plan.scenario), 'demo.json')
+  const opened = await openFileContent(JSON.stringify(player.run().plan.scenario), 'demo.json')
   expect(toldBy(opened)).toEqual({ title, stops })
   expect(opened.player.run().timeline.checksum()).toBe(player.run().timeline.checksum())
 })
@@ -110,9 +110,9 @@ const listed = ({ player }: Workspace) => listStops(player.run()).map(({ stop })
 const carriers: Readonly<Record<string, (work: Workspace) => Promise<Workspace>>> = {
   'its link': async (work) => openSharedLink(await linkTo(work)),
   'a lecture': async (work) => openLecturePart({ run: await linkTo(createRewoundWorkspace(work)) }),
-  'saved work': (work) => openWork(packWork(work), 'slot'),
+  'saved work': (work) => restoreWorkspace(serializeWorkspace(work), 'slot'),
   'a scenario file': ({ player, isPreset }) =>
-    openText(JSON.stringify(toStandaloneScenario(toPortableRun(player.run()), isPreset)), 'demo.json'),
+    openFileContent(JSON.stringify(toStandaloneScenario(toPortableRun(player.run()), isPreset)), 'demo.json'),
 }
 
 test('whatever is done after a stop was written, it stays, and goes along wherever the run goes', async () => {

@@ -7,7 +7,7 @@ import { getUrlsFromLab } from '../features/book/urls.ts'
 import { isChapterFile, openChapterFile } from '../features/book/custom/storage.ts'
 import { complain } from '../features/share/open.ts'
 import { closeTrace } from '../features/trace-viewer/store.ts'
-import { isLecture, isOurs } from '../features/saved-work/file.ts'
+import { isLectureFile, isWorkspaceOrScenario } from '../features/saved-work/workspace-file.ts'
 
 /**
  * Opens what people give the page: saved work, scenarios, chapters in Markdown and logs with vector clocks as what they are, anything else as histories to
@@ -56,7 +56,7 @@ async function workIn(file: File): Promise<string | undefined> {
   if (file.size > inputLimits.workFileBytes) return undefined
   // The history checker reports a file that cannot be read.
   const content = await file.text().catch(() => '')
-  return isOurs(content) || isLecture(content) ? content : undefined
+  return isWorkspaceOrScenario(content) || isLectureFile(content) ? content : undefined
 }
 
 async function openChapter(file: File): Promise<void> {
@@ -66,9 +66,9 @@ async function openChapter(file: File): Promise<void> {
 
 async function openWorkFile(content: string, name: string, opener: WorkspaceOpener): Promise<void> {
   useUi.setState({ drawer: null, menu: null, notice: null })
-  if (isLecture(content)) return openLectureFile(content, name)
+  if (isLectureFile(content)) return openLectureFile(content, name)
   await opener.workspace(async () => {
-    const { openText } = await import('../features/saved-work/unpack.ts')
+    const { openFileContent: openText } = await import('../features/saved-work/deserialize.ts')
     return openText(content, name)
   })
 }

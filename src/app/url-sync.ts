@@ -1,7 +1,7 @@
 import { LinkError } from '../runtime/share-link/error.ts'
 import { getLectureHash } from '../features/lecture/lecture-url.ts'
 import { useLecturePosition } from '../ui/state/lecture-position.ts'
-import { useSaved } from '../features/saved-work/state.ts'
+import { useSavedWork } from '../features/saved-work/saved-work-store.ts'
 import { isEventInEditor } from '../ui/browser/is-event-in-editor.ts'
 import type { WorkspaceOpener, Workspace } from '../ui/state/workspace.ts'
 import { useTrace } from '../features/trace-viewer/store.ts'
@@ -82,7 +82,7 @@ export async function leaveInHistory(present: Workspace, next: Workspace): Promi
   const link = await nameOf(present)
   // Else Back leads to what was there before.
   if (link !== undefined) {
-    if (!present.hasCustomText || useSaved.getState().present) place = ownMark(place ?? markOf(history.length))
+    if (!present.hasCustomText || useSavedWork.getState().currentSave) place = ownMark(place ?? markOf(history.length))
     replaceHash(link)
   }
   written = (await nameOf(next, linkAtOnce)) ?? ''

@@ -4,7 +4,7 @@ import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
 import { getLecturePosition, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { isExternalLecture } from './external-lecture.ts'
-import { useSaved } from '../saved-work/state.ts'
+import { useSavedWork } from '../saved-work/saved-work-store.ts'
 import './from-link.css'
 import { strings } from '../share/strings.ts'
 
@@ -21,7 +21,7 @@ export function ExternalContentLabel({ only }: { only?: ExternalContent }) {
 /** Returns the kind of content that came from a link and has not been saved in this browser. */
 function useExternalContent(): ExternalContent | undefined {
   const workspace = useWorkspace()
-  const isNamed = useSaved(({ present: currentSave }) => currentSave !== null)
+  const isNamed = useSavedWork(({ currentSave }) => currentSave !== null)
   const current = useLecturePosition(({ lecture }) => lecture)
   const saved = useSavedLectures()
   const position = getLecturePosition(workspace)

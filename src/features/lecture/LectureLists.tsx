@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
 import { editLecture } from './editor/editor-store.ts'
-import { Unreadable } from '../saved-work/Unreadable.tsx'
+import { UnreadableRecords } from '../saved-work/UnreadableRecords.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { strings } from '../library/strings.ts'
@@ -34,7 +34,7 @@ export function LectureList() {
             <LectureRow key={id} lecture={lecture} onOpen={() => editLecture(lecture, id)} />
           ))}
         </ul>
-        <Unreadable table="lectures" records={unreadable} refresh={refreshLectures} />
+        <UnreadableRecords storeName="lectures" records={unreadable} refresh={refreshLectures} />
       </section>
       <section className="pt-4">
         <h2 className="mb-2 text-20 font-bold">{strings.presetLectures()}</h2>

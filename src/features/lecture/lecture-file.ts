@@ -2,8 +2,8 @@ import { isRecord } from '../../core/engine/errors.ts'
 import { parseLecture, type Lecture, type LecturePart } from '../../runtime/lecture/lecture.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { translate } from '../../lib/i18n.ts'
-import { FileError } from '../saved-work/error.ts'
-import { asFileError, readJson } from '../saved-work/file.ts'
+import { FileError } from '../saved-work/file-error.ts'
+import { toFileError, parseJsonFile } from '../saved-work/workspace-file.ts'
 import { strings } from '../saved-work/strings.ts'
 import { preloadPartInfo } from './part-info.ts'
 import { forEachWithProgress } from '../../ui/state/time-slicing.ts'
@@ -14,7 +14,7 @@ const LATEST_VERSION = 1
 
 /** Parses a lecture file and checks that every part opens. Throws `FileError`. `file` is the file's name. */
 export async function readLectureFile(content: string, file: string): Promise<Lecture> {
-  const json = readJson(content, file)
+  const json = parseJsonFile(content, file)
   const found = isRecord(json) ? json['lecture'] : undefined
   if (typeof found === 'number' && found > LATEST_VERSION) {
     throw new FileError(strings.newerFile({ file, found, newest: LATEST_VERSION }))
@@ -28,8 +28,8 @@ export async function readLectureFile(content: string, file: string): Promise<Le
     })
     return lecture
   } catch (error) {
-    if (!(error instanceof LinkError)) throw asFileError(file, error, path)
-    throw new FileError(strings.wrongLink({ file, place: `${path}.run`, problem: translate(error.message) }))
+    if (!(error instanceof LinkError)) throw toFileError(file, error, path)
+    throw new FileError(strings.invalidLink({ file, place: `${path}.run`, problem: translate(error.message) }))
   }
 }
 

@@ -1,11 +1,11 @@
 import { create } from 'zustand'
 import { ScenarioError } from '../../core/engine/errors.ts'
 import { parseLecture, type Lecture } from '../../runtime/lecture/lecture.ts'
-import { lecturesIn, unreadIn, type KeptLecture } from '../saved-work/records.ts'
+import { parseLectureRecords, findUnreadableRecords, type LectureRecord } from '../saved-work/records.ts'
 import { describeStorageError } from '../saved-work/storage-errors.ts'
 import { workspaceDb } from '../saved-work/database.ts'
 
-interface SavedLecture extends KeptLecture {
+interface SavedLecture extends LectureRecord {
   readonly lecture: Lecture
 }
 
@@ -24,9 +24,9 @@ export const useLectureStore = create<LectureStore>()(() => ({ lectures: [], unr
 export async function refreshLectures(): Promise<void> {
   if (useLectureStore.getState().storageError !== undefined) return
   await tryStorage(async () => {
-    const records = await workspaceDb.all('lectures')
-    const lectures = lecturesIn(records).flatMap(parseRecord)
-    useLectureStore.setState({ lectures, unreadable: unreadIn(records, lectures) })
+    const records = await workspaceDb.getAll('lectures')
+    const lectures = parseLectureRecords(records).flatMap(parseRecord)
+    useLectureStore.setState({ lectures, unreadable: findUnreadableRecords(records, lectures) })
   })
 }
 
@@ -40,7 +40,7 @@ async function tryStorage(operation: () => Promise<void>): Promise<void> {
 }
 
 /** Parses a stored lecture. Returns an empty array if the record is corrupt or from a newer version. */
-function parseRecord(record: KeptLecture): readonly SavedLecture[] {
+function parseRecord(record: LectureRecord): readonly SavedLecture[] {
   try {
     return [{ ...record, lecture: parseLecture(record.lecture) }]
   } catch (error) {
@@ -61,5 +61,5 @@ export async function saveLecture(id: string, lecture: Lecture): Promise<void> {
 
 export async function deleteLecture(id: string): Promise<void> {
   useLectureStore.setState(({ lectures }) => ({ lectures: lectures.filter((saved) => saved.id !== id) }))
-  await tryStorage(() => workspaceDb.change('lectures', id, () => undefined))
+  await tryStorage(() => workspaceDb.update('lectures', id, () => undefined))
 }

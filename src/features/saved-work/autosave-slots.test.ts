@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { slotsIn } from './records.ts'
-import { leftIn, pruneSlots, slotsMax } from './autosave-slots.ts'
-import { shelfOf } from './testing/database.ts'
+import { parseAutosaveRecords } from './records.ts'
+import { getOrphanedAutosaves, pruneAutosaves, MAX_AUTOSAVES } from './autosave-slots.ts'
+import { createFakeDb } from './testing/fake-database.ts'
 
 const slot = (savedAt: number, isUnsaved = true) => ({
   id: `s${savedAt}`,
@@ -11,33 +11,34 @@ const slot = (savedAt: number, isUnsaved = true) => ({
   isUnsaved,
   work: {},
 })
-const idsIn = async (shelf: ReturnType<typeof shelfOf>) => slotsIn(await shelf.all('slots')).map(({ id }) => id)
+const getIds = async (db: ReturnType<typeof createFakeDb>) =>
+  parseAutosaveRecords(await db.getAll('slots')).map(({ id }) => id)
 
-test('what is offered back was left by tabs that are gone, would be missed, and the latest comes first', () => {
-  const slots = slotsIn([slot(1), slot(4, false), slot(2), slot(3)])
-  expect(leftIn(slots, new Set(['s2'])).map(({ id }) => id)).toEqual(['s3', 's1'])
+test('lists unsaved autosaves of closed tabs, newest first', () => {
+  const slots = parseAutosaveRecords([slot(1), slot(4, false), slot(2), slot(3)])
+  expect(getOrphanedAutosaves(slots, new Set(['s2'])).map(({ id }) => id)).toEqual(['s3', 's1'])
 })
 
-test('the oldest make room, but never those of open tabs, nor what this program cannot read', async () => {
-  const strange = { id: 'strange', of: 'the future' }
-  const shelf = shelfOf({ slots: [...Array.from({ length: 25 }, (_, i) => slot(i + 1)), strange] })
-  await pruneSlots(shelf, slotsIn(await shelf.all('slots')), new Set(['s1', 's2']))
-  const ids = await idsIn(shelf)
-  expect(ids).toHaveLength(slotsMax + 2)
+test('prunes the oldest autosaves, but not those of open tabs or unreadable ones', async () => {
+  const unreadable = { id: 'strange', of: 'the future' }
+  const db = createFakeDb({ slots: [...Array.from({ length: 25 }, (_, i) => slot(i + 1)), unreadable] })
+  await pruneAutosaves(db, parseAutosaveRecords(await db.getAll('slots')), new Set(['s1', 's2']))
+  const ids = await getIds(db)
+  expect(ids).toHaveLength(MAX_AUTOSAVES + 2)
   expect(ids).toEqual(expect.arrayContaining(['s1', 's2', 's25', 's6']))
   expect(ids).not.toContain('s5')
-  expect(await shelf.all('slots')).toContainEqual(strange)
+  expect(await db.getAll('slots')).toContainEqual(unreadable)
 })
 
-test('what has a name makes no room away from what has none', async () => {
-  const shelf = shelfOf({ slots: Array.from({ length: 60 }, (_, i) => slot(i + 1, i < 20)) })
-  await pruneSlots(shelf, slotsIn(await shelf.all('slots')), new Set())
-  const left = slotsIn(await shelf.all('slots'))
-  expect(left.filter(({ isUnsaved }) => isUnsaved)).toHaveLength(20)
-  expect(left.filter(({ isUnsaved }) => !isUnsaved)).toHaveLength(20)
+test('limits saved and unsaved autosaves separately', async () => {
+  const db = createFakeDb({ slots: Array.from({ length: 60 }, (_, i) => slot(i + 1, i < 20)) })
+  await pruneAutosaves(db, parseAutosaveRecords(await db.getAll('slots')), new Set())
+  const remaining = parseAutosaveRecords(await db.getAll('slots'))
+  expect(remaining.filter(({ isUnsaved }) => isUnsaved)).toHaveLength(20)
+  expect(remaining.filter(({ isUnsaved }) => !isUnsaved)).toHaveLength(20)
 })
 
-test('a record that is damaged is left out, and the others are read', () => {
+test('skips corrupt records and parses the rest', () => {
   const damaged = [{ ...slot(9), savedAt: 'yesterday' }, null, 'slot', { id: 's8' }]
-  expect(slotsIn([...damaged, slot(1)]).map(({ id }) => id)).toEqual(['s1'])
+  expect(parseAutosaveRecords([...damaged, slot(1)]).map(({ id }) => id)).toEqual(['s1'])
 })

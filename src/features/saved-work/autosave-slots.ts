@@ -1,62 +1,70 @@
-import { type Slot, newId } from './records.ts'
+import { type AutosaveRecord, generateRecordId } from './records.ts'
 import type { WorkspaceDb } from './database.ts'
 
-/** So many pieces of unnamed work are kept, beside what is open now. */
-export const slotsMax = 20
+/** The number of autosaves to retain, not counting those of open tabs. */
+export const MAX_AUTOSAVES = 20
 
-/** What is left of tabs that are gone and would be missed, latest first. `live`: those that are not gone, `own` among them. */
-export const leftIn = (slots: readonly Slot[], live: ReadonlySet<string>): readonly Slot[] =>
-  slots.filter(({ id, isUnsaved }) => isUnsaved && !live.has(id))
+/** Returns the autosaves of closed tabs that have unsaved changes. `active` holds the open tabs' slot ids. */
+export const getOrphanedAutosaves = (
+  slots: readonly AutosaveRecord[],
+  active: ReadonlySet<string>,
+): readonly AutosaveRecord[] => slots.filter(({ id, isUnsaved }) => isUnsaved && !active.has(id))
 
-/** The oldest make room. Work of an open tab stays, and named work is not here at all. */
-export async function pruneSlots(shelf: WorkspaceDb, slots: readonly Slot[], live: ReadonlySet<string>): Promise<void> {
-  const gone = slots.filter(({ id }) => !live.has(id))
-  const missed = leftIn(gone, live)
-  for (const { id } of [...gone.filter(({ isUnsaved }) => !isUnsaved).slice(slotsMax), ...missed.slice(slotsMax)]) {
-    await shelf.change('slots', id, () => undefined)
+/** Deletes the oldest autosaves of closed tabs, limiting saved and unsaved ones separately. */
+export async function pruneAutosaves(
+  db: WorkspaceDb,
+  slots: readonly AutosaveRecord[],
+  active: ReadonlySet<string>,
+): Promise<void> {
+  const closed = slots.filter(({ id }) => !active.has(id))
+  const unsaved = getOrphanedAutosaves(closed, active)
+  for (const { id } of [
+    ...closed.filter(({ isUnsaved }) => !isUnsaved).slice(MAX_AUTOSAVES),
+    ...unsaved.slice(MAX_AUTOSAVES),
+  ]) {
+    await db.update('slots', id, () => undefined)
   }
 }
 
-/** Which slots belong to work that is open now, in this tab or another: each holds a lock of its slot's name as long as it lives. */
+/** Each open workspace holds a Web Lock named after its slot, so that other tabs know the slot is in use. */
 
-const prefix = 'faultline '
+const LOCK_PREFIX = 'faultline '
 
-/** After a reload the page before may hold its lock for a moment more. */
-const PATIENCE_MS = 1000
+/** After a reload, the previous page may hold its lock for a short time. */
+const LOCK_TIMEOUT_MS = 1000
 
-/** Of this tab. Where the browser has no locks, nothing is known of others. */
-const mine = new Set<string>()
+/** The autosave slots that this tab holds. Without Web Locks, these are the only slots known to be in use. */
+const ownSlots = new Set<string>()
 
-/** The slot that is wanted, unless another tab goes on with it or may do so; else a new one. */
-export async function claim(wanted: string | undefined, until: AbortSignal): Promise<string> {
-  if (wanted !== undefined && (await hold(wanted, until))) return wanted
-  const fresh = newId()
-  await hold(fresh, until)
+/** Locks and returns `preferred`, or a new slot if another tab may be using that one. */
+export async function claimAutosaveSlot(preferred: string | undefined, signal: AbortSignal): Promise<string> {
+  if (preferred !== undefined && (await lockSlot(preferred, signal))) return preferred
+  const fresh = generateRecordId()
+  await lockSlot(fresh, signal)
   return fresh
 }
 
-/** Whether it could be had. */
-function hold(slot: string, until: AbortSignal): Promise<boolean> {
+/** Holds the slot's lock until `signal` aborts. Resolves to false if the lock is unavailable. */
+function lockSlot(slot: string, signal: AbortSignal): Promise<boolean> {
   return new Promise((resolve) => {
-    mine.add(slot)
-    until.addEventListener('abort', () => mine.delete(slot))
+    ownSlots.add(slot)
+    signal.addEventListener('abort', () => ownSlots.delete(slot))
     if (!('locks' in navigator)) return resolve(false)
     navigator.locks
-      .request(prefix + slot, { signal: AbortSignal.timeout(PATIENCE_MS) }, () => {
+      .request(LOCK_PREFIX + slot, { signal: AbortSignal.timeout(LOCK_TIMEOUT_MS) }, () => {
         resolve(true)
         return new Promise<void>((release) => {
-          if (until.aborted) release()
-          until.addEventListener('abort', () => release())
+          if (signal.aborted) release()
+          signal.addEventListener('abort', () => release())
         })
       })
       .catch(() => resolve(false))
   })
 }
 
-/** Where a page may not even ask. */
-const nothing = (): LockManagerSnapshot => ({})
+const emptySnapshot = (): LockManagerSnapshot => ({})
 
-export async function liveSlots(): Promise<ReadonlySet<string>> {
-  const { held = [] } = 'locks' in navigator ? await navigator.locks.query().catch(nothing) : nothing()
-  return new Set([...mine, ...held.map(({ name = '' }) => name.slice(prefix.length))])
+export async function getActiveSlots(): Promise<ReadonlySet<string>> {
+  const { held = [] } = 'locks' in navigator ? await navigator.locks.query().catch(emptySnapshot) : emptySnapshot()
+  return new Set([...ownSlots, ...held.map(({ name = '' }) => name.slice(LOCK_PREFIX.length))])
 }

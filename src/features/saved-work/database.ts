@@ -1,75 +1,74 @@
-import type { KeptLecture, Named, Slot } from './records.ts'
+import type { LectureRecord, NamedRecord, AutosaveRecord } from './records.ts'
 import { openDB, type IDBPDatabase } from 'idb'
 
-/** What keeps saved work: named pieces and lectures until they are deleted, and a slot for what each tab has open. */
+/** IndexedDB storage for named workspaces (`works`), per-tab autosaves (`slots`) and lectures. */
 
-export type Table = 'works' | 'slots' | 'lectures'
+export type StoreName = 'works' | 'slots' | 'lectures'
 
-type Stored = Named | Slot | KeptLecture
+type StoredRecord = NamedRecord | AutosaveRecord | LectureRecord
 
-/** Every method rejects with a `DOMException` where the browser cannot or does not want to. */
+/** Every method rejects with a `DOMException` if storage is unavailable or denied. */
 export interface WorkspaceDb {
-  all(table: Table): Promise<readonly unknown[]>
-  put(table: Table, record: Stored): Promise<void>
-  /** Puts what `change` makes of the present record in its place; undefined: takes it away. No other tab comes in between. */
-  change(table: Table, id: string, change: (present: unknown) => unknown): Promise<void>
+  getAll(storeName: StoreName): Promise<readonly unknown[]>
+  put(storeName: StoreName, record: StoredRecord): Promise<void>
+  /** Atomically replaces a record with the result of `updater`, or deletes it if that is `undefined`. */
+  update(storeName: StoreName, id: string, updater: (current: unknown) => unknown): Promise<void>
 }
 
-/** 2 has lectures. */
+/** Version 2 added the `lectures` store. */
 const VERSION = 2
-const tables: readonly Table[] = ['works', 'slots', 'lectures']
+const storeNames: readonly StoreName[] = ['works', 'slots', 'lectures']
 
-let opening: Promise<IDBPDatabase> | undefined
+let dbPromise: Promise<IDBPDatabase> | undefined
 
-function database(): Promise<IDBPDatabase> {
-  opening ??= open().catch((error: unknown) => {
-    opening = undefined
+function getDb(): Promise<IDBPDatabase> {
+  dbPromise ??= open().catch((error: unknown) => {
+    dbPromise = undefined
     throw error
   })
-  return opening
+  return dbPromise
 }
 
 async function open(): Promise<IDBPDatabase> {
-  // Some browsers take it away where pages are not to keep anything.
+  // Some browsers remove `indexedDB` when storage is disabled.
   if (!('indexedDB' in globalThis)) throw new DOMException('There is no storage.', 'SecurityError')
-  const forget = () => (opening = undefined)
+  const reset = () => (dbPromise = undefined)
   return openDB('faultline', VERSION, {
     upgrade: (db) => {
-      for (const table of tables) {
-        if (!db.objectStoreNames.contains(table)) db.createObjectStore(table, { keyPath: 'id' })
+      for (const storeName of storeNames) {
+        if (!db.objectStoreNames.contains(storeName)) db.createObjectStore(storeName, { keyPath: 'id' })
       }
     },
-    // A newer program in another tab must not wait for this one.
-    blocking: (_present, _newer, event) => {
+    // Close the connection so that a newer version in another tab can upgrade the database.
+    blocking: (_current, _newer, event) => {
       ;(event.target as IDBDatabase).close()
-      forget()
+      reset()
     },
-    terminated: forget,
+    terminated: reset,
   })
 }
 
-/** The browser's own database. */
 export const workspaceDb: WorkspaceDb = {
-  all: async (table) => (await database()).getAll(table),
+  getAll: async (storeName) => (await getDb()).getAll(storeName),
 
-  put: async (table, record) => {
-    const transaction = (await database()).transaction(table, 'readwrite')
-    const putting = put(transaction.store, record)
-    // Else it would wait for the page, which may be left by then.
+  put: async (storeName, record) => {
+    const transaction = (await getDb()).transaction(storeName, 'readwrite')
+    const request = put(transaction.store, record)
+    // Commit explicitly: auto-commit waits for the page, which may have been unloaded by then.
     transaction.commit()
-    await Promise.all([putting, transaction.done])
+    await Promise.all([request, transaction.done])
   },
 
-  change: async (table, id, change) => {
-    const transaction = (await database()).transaction(table, 'readwrite')
+  update: async (storeName, id, updater) => {
+    const transaction = (await getDb()).transaction(storeName, 'readwrite')
     const { store } = transaction
-    const carryOut = async () => {
-      const next = change(await store.get(id))
+    const apply = async () => {
+      const next = updater(await store.get(id))
       await (next === undefined ? store.delete(id) : store.put(next))
     }
-    await Promise.all([carryOut(), transaction.done])
+    await Promise.all([apply(), transaction.done])
   },
 }
 
-/** Throws nothing at once: then the transaction would be left alone with its own failure. */
+/** Turns a synchronous throw into a rejection, so that the caller still handles `transaction.done`. */
 const put = async (store: { put(record: unknown): Promise<unknown> }, record: unknown) => store.put(record)

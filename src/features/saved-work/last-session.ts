@@ -3,43 +3,45 @@ import { tryParseJson, webStorageItem } from '../../ui/browser/web-storage.ts'
 import { useUi, type Theme } from '../../ui/state/ui-store.ts'
 import { parseThemeParam } from '../../ui/state/theme.ts'
 
-/** What this tab remembers across a reload. Where nothing can be kept, the address is what a reload goes by. */
-const left = webStorageItem('sessionStorage', 'faultline')
+/** This tab's autosave slot, stored across reloads. Without storage, a reload falls back to the URL. */
+const lastSlot = webStorageItem('sessionStorage', 'faultline')
 
-/** The run that the address names: by a link, or else by its scenario, as an essay's doors do. */
-const named = (): string => location.hash || (/[?&]scenario=[^&]*/.exec(location.search)?.[0].slice(1) ?? '')
+/** Returns the part of the URL that identifies the run: the hash, or else the `scenario` parameter. */
+const getUrlKey = (): string => location.hash || (/[?&]scenario=[^&]*/.exec(location.search)?.[0].slice(1) ?? '')
 
-/** Where its work was kept, and which address it had then. */
-export const rememberLeft = (slot: string | undefined): void => left.write(slot && `${slot} ${named()}`)
+/** Stores this tab's autosave slot together with the current URL. */
+export const saveLastSlot = (slot: string | undefined): void => lastSlot.write(slot && `${slot} ${getUrlKey()}`)
 
-/** Undefined where the address has become another since: that goes before what was here. */
-export function slotLeft(): string | undefined {
-  const [slot, address] = left.read()?.split(' ') ?? []
-  return address === named() ? slot : undefined
+/** Returns this tab's autosave slot, unless the URL has changed since: a new URL takes precedence. */
+export function loadLastSlot(): string | undefined {
+  const [slot, urlKey] = lastSlot.read()?.split(' ') ?? []
+  return urlKey === getUrlKey() ? slot : undefined
 }
 
-/** What this tab goes on with when it is loaded again, or comes back after a crash: its view, and where the lecture stands. */
-interface Given {
+/** The theme and lecture position (`going`) that this tab restores after a reload or crash. */
+interface StoredPresentation {
   readonly theme: Theme
   readonly going?: unknown
 }
 
-const given = webStorageItem('sessionStorage', 'faultline.given')
+const presentation = webStorageItem('sessionStorage', 'faultline.given')
 
-export function keepGiven(going: unknown): void {
+export function savePresentation(position: unknown): void {
   const { theme } = useUi.getState()
-  // The page may then show what it opens on at once.
-  const isUsual = going === undefined && theme === parseThemeParam('')
-  given.write(isUsual ? undefined : JSON.stringify({ theme, going }))
+  // Store nothing for the defaults, so that the next load can render immediately.
+  const isDefault = position === undefined && theme === parseThemeParam('')
+  presentation.write(isDefault ? undefined : JSON.stringify({ theme, going: position }))
 }
 
-/** Undefined where somebody has come by an address: that goes before what was here. */
-export function givenBefore(): Given | undefined {
+/** Returns `undefined` after a fresh navigation, because the URL takes precedence over stored state. */
+export function loadPresentation(): StoredPresentation | undefined {
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
-  // A browser that brings its tabs back after a crash may call that a new visit; but the page has written into the tab's history.
+  // A tab restored after a crash may also report `navigate`, but it has a history state.
   if (navigation?.type === 'navigate' && history.state === null) return undefined
-  // A speaker's window and a page within another one share what the tab keeps, and are something else.
+  // Speaker windows and embedded frames share the tab's session storage, but must not restore from it.
   if (/[?&](?:speaker|embed)=/.test(location.search)) return undefined
-  const kept = tryParseJson(given.read())
-  return isRecord(kept) ? { theme: parseThemeParam(`theme=${String(kept['theme'])}`), going: kept['going'] } : undefined
+  const stored = tryParseJson(presentation.read())
+  return isRecord(stored)
+    ? { theme: parseThemeParam(`theme=${String(stored['theme'])}`), going: stored['going'] }
+    : undefined
 }

@@ -2,57 +2,62 @@ import * as v from 'valibot'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { toXmlSafeText } from '../../core/engine/xml-safe-text.ts'
 
-/** What the browser keeps of each piece of work beside the work itself, which is read only when it is opened. */
+/** IndexedDB record schemas. Only the metadata is validated here; `work` is parsed when it is opened. */
 
-/** As long as people make them, whatever another program has put there. */
-const called = v.pipe(
+/** A name from storage, sanitized and truncated because another app may have written it. */
+const nameSchema = v.pipe(
   v.string(),
   v.transform((name) => toXmlSafeText(name).slice(0, inputLimits.lineChars)),
 )
-const ref = { id: v.string(), name: called, savedAt: v.number() }
-const common = {
+const refFields = { id: v.string(), name: nameSchema, savedAt: v.number() }
+const commonFields = {
   id: v.string(),
-  /** Of the scenario, as the scenario has it. */
-  title: called,
+  /** The scenario's title, untranslated. */
+  title: nameSchema,
   runs: v.number(),
-  /** In ms since 1970. */
+  /** Milliseconds since the Unix epoch. */
   savedAt: v.number(),
   work: v.unknown(),
 }
 
-const namedSchema = v.object({ ...common, name: called })
-const slotSchema = v.object({
-  ...common,
-  /** Whether it would be missed. */
+const namedSchema = v.object({ ...commonFields, name: nameSchema })
+const autosaveSchema = v.object({
+  ...commonFields,
+  /** True if the workspace has changes that would otherwise be lost. */
   isUnsaved: v.boolean(),
-  /** It was offered back; once is enough. */
+  /** True once the user has been offered this autosave for restoring. The offer is made only once. */
   isOffered: v.optional(v.boolean(), false),
-  /** Stops that were being written. */
+  /** Unfinished edits of stops. */
   drafts: v.optional(v.array(v.unknown()), []),
-  /** Its words came by a link. */
+  /** True if the scenario's text came from a shared link. */
   hasSentWords: v.optional(v.boolean(), false),
-  /** What it was saved as. */
-  named: v.optional(v.object(ref)),
+  /** The named record that this workspace was saved as. */
+  named: v.optional(v.object(refFields)),
 })
 
 const lectureSchema = v.object({ id: v.string(), savedAt: v.number(), lecture: v.unknown() })
 
-export type Named = Readonly<v.InferOutput<typeof namedSchema>>
-export type Slot = Readonly<v.InferOutput<typeof slotSchema>>
-export type KeptLecture = Readonly<v.InferOutput<typeof lectureSchema>>
+export type NamedRecord = Readonly<v.InferOutput<typeof namedSchema>>
+export type AutosaveRecord = Readonly<v.InferOutput<typeof autosaveSchema>>
+export type LectureRecord = Readonly<v.InferOutput<typeof lectureSchema>>
 
-/** Latest first. What cannot be read is left out, and left alone. */
-export const namedIn = (records: readonly unknown[]): readonly Named[] => inOrder(namedSchema, records)
-export const slotsIn = (records: readonly unknown[]): readonly Slot[] => inOrder(slotSchema, records)
-export const lecturesIn = (records: readonly unknown[]): readonly KeptLecture[] => inOrder(lectureSchema, records)
+/** Returns the valid records, newest first. Invalid records are skipped but stay in the database. */
+export const parseNamedRecords = (records: readonly unknown[]): readonly NamedRecord[] =>
+  parseRecords(namedSchema, records)
+export const parseAutosaveRecords = (records: readonly unknown[]): readonly AutosaveRecord[] =>
+  parseRecords(autosaveSchema, records)
+export const parseLectureRecords = (records: readonly unknown[]): readonly LectureRecord[] =>
+  parseRecords(lectureSchema, records)
 
-/** Those that are not among what could be read of them. */
-export function unreadIn(records: readonly unknown[], read: readonly { readonly id: string }[]): readonly unknown[] {
-  const ids = new Set<unknown>(read.map(({ id }) => id))
+export function findUnreadableRecords(
+  records: readonly unknown[],
+  parsed: readonly { readonly id: string }[],
+): readonly unknown[] {
+  const ids = new Set<unknown>(parsed.map(({ id }) => id))
   return records.filter((record) => !ids.has((record as { readonly id?: unknown }).id))
 }
 
-function inOrder<T extends { readonly savedAt: number }>(
+function parseRecords<T extends { readonly savedAt: number }>(
   schema: v.GenericSchema<unknown, T>,
   records: readonly unknown[],
 ): readonly T[] {
@@ -64,6 +69,6 @@ function inOrder<T extends { readonly savedAt: number }>(
     .toSorted((a, b) => b.savedAt - a.savedAt)
 }
 
-/** Too few characters to be guessed twice by chance are enough among the work of one person. */
-export const newId = (): string =>
+/** Returns a short random id, long enough to be unique among one user's records. */
+export const generateRecordId = (): string =>
   [...crypto.getRandomValues(new Uint8Array(9))].map((byte) => byte.toString(36)).join('')

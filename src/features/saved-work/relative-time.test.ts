@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { agoText } from './relative-time.ts'
+import { formatTimeAgo } from './relative-time.ts'
 
 const minutes = (count: number) => count * 60_000
 
@@ -10,4 +10,4 @@ test.each([
   [minutes(60), '1 hour ago'],
   [minutes(24 * 60), '1 day ago'],
   [minutes(-5), 'just now'],
-])('%i ms: %s', (passed, says) => expect(agoText(1e12 - passed, 1e12)).toBe(says))
+])('formats %i ms as %s', (elapsedMs, expected) => expect(formatTimeAgo(1e12 - elapsedMs, 1e12)).toBe(expected))

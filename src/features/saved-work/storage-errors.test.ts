@@ -7,10 +7,10 @@ test.each([
   ['InvalidStateError', /does not let the page keep anything/],
   ['NetworkError', /did not load.*tried again/],
   ['VersionError', /newer Faultline.*Reload/],
-])('%s is told in words, with what to do', (name, says) => {
-  expect(describeStorageError(new DOMException('', name))).toMatch(says)
+])('explains %s and suggests a remedy', (name, expected) => {
+  expect(describeStorageError(new DOMException('', name))).toMatch(expected)
 })
 
-test('a mistake of the program is not blamed on the browser', () => {
+test('rethrows errors that are not storage errors', () => {
   expect(() => describeStorageError(new TypeError('undefined is not a function'))).toThrow(TypeError)
 })

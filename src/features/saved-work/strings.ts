@@ -3,31 +3,29 @@ import { defineStrings } from '../../lib/i18n.ts'
 export const strings = defineStrings('saved', {
   title: 'Saved work',
 
-  // The work that is open.
-  thisWork: 'What is open now',
+  currentWork: 'What is open now',
   notNamed: 'It has no name yet. This tab keeps it for now; once it is saved under a name, nothing replaces it.',
   untouched: 'Nothing was done in it yet.',
   isNamed: 'Saved as “{name}”, {ago}.',
   isChanged: 'Changed since it was saved as “{name}”, {ago}.',
-  nameIt: 'Name',
+  nameLabel: 'Name',
   save: 'Save',
   saveAsFile: 'Save as a file',
 
-  // What was saved.
   named: 'Saved under a name',
   nothingNamed: 'Nothing yet.',
-  left: 'Left without a name',
-  whatIsLeft:
+  autosaves: 'Left without a name',
+  autosavesHint:
     'What a tab had open when it was closed, or when something else took its place. The latest {most} stay here.',
   runs: { one: '{count} run', other: '{count} runs' },
-  state: '{runs} · {ago}',
+  summary: '{runs} · {ago}',
   open: 'Open',
   openWork: 'Open “{name}”',
   rename: 'Rename',
   renameWork: 'Rename “{name}”',
-  nameOf: 'Name of “{name}”',
+  renameLabel: 'Name of “{name}”',
   file: 'Save as a file',
-  fileOf: 'Save “{name}” as a file',
+  saveWorkAsFile: 'Save “{name}” as a file',
   remove: 'Delete',
   removeWork: 'Delete “{name}”',
   unreadable: {
@@ -44,41 +42,39 @@ export const strings = defineStrings('saved', {
     other: '{count} that could not be read are deleted.',
   },
   fromFile: 'From a file',
-  whichFiles: 'Saved work, a scenario or a lecture. Or drop the file anywhere on the page.',
+  fromFileHint: 'Saved work, a scenario or a lecture. Or drop the file anywhere on the page.',
   chooseFile: 'Open a file …',
   workFile: 'Saved work or scenario file',
-  whereItIs:
+  storageHint:
     'All this is in this browser, on this device: nothing is sent anywhere. Clearing the browser’s data deletes it; a file stays.',
 
-  // When.
   justNow: 'just now',
   minutesAgo: { one: '{count} minute ago', other: '{count} minutes ago' },
   hoursAgo: { one: '{count} hour ago', other: '{count} hours ago' },
   daysAgo: { one: '{count} day ago', other: '{count} days ago' },
 
-  // What is told.
   isSaved: 'Saved as “{name}”.',
-  bothKept: 'Another tab has saved “{was}” meanwhile. This is saved as “{name}”: both are kept.',
+  savedAsCopy: 'Another tab has saved “{was}” meanwhile. This is saved as “{name}”: both are kept.',
   isRemoved: '“{name}” is deleted.',
-  goOnWith: '“{scenario}”, as you left it {ago}.',
-  goOn: 'Go on with it',
-  leftBehind: '“{scenario}” is kept as you left it.',
+  restorePrompt: '“{scenario}”, as you left it {ago}.',
+  restore: 'Go on with it',
+  autosaved: '“{scenario}” is kept as you left it.',
   goBack: 'Go back to it',
   seeAll: 'See all',
 
-  // What goes wrong.
-  full: 'This browser has no room left, so your work is not kept when the page closes. Save it as a file, or delete what is saved and no longer needed.',
-  forbidden:
+  storageFull:
+    'This browser has no room left, so your work is not kept when the page closes. Save it as a file, or delete what is saved and no longer needed.',
+  storageDenied:
     'This browser does not let the page keep anything (a private window, or its settings), so your work is gone when the page closes. Save it as a file, or copy its link.',
-  notYet:
+  storageNotLoaded:
     'The part of the page that keeps your work did not load, so your work is gone when the page closes. It is tried again with each thing that you do.',
-  newer:
+  newerDatabase:
     'A newer Faultline has kept work in this browser, which this one cannot read or add to. Reload the page to get the newer one; until then, save your work as a file.',
   newerFile:
     '“{file}” was saved by a newer Faultline (format {found}); this one reads up to {newest}. Reload the page, or update the program, and open it again.',
   notJson: '“{file}” is damaged: it is no longer JSON. Save it again where it comes from, or take another copy.',
-  wrong:
+  invalidFile:
     '“{file}” cannot be opened. At {place} it has {found}; expected {expected}. Correct it there, or take another copy.',
-  beginning: 'its beginning',
-  wrongLink: '“{file}” cannot be opened. At {place} it has a link that does not work: {problem}',
+  rootPath: 'its beginning',
+  invalidLink: '“{file}” cannot be opened. At {place} it has a link that does not work: {problem}',
 })

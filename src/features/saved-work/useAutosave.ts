@@ -3,196 +3,196 @@ import { translate } from '../../lib/i18n.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { agoText } from './relative-time.ts'
-import { slotsIn, type Slot } from './records.ts'
-import { leftIn, liveSlots, pruneSlots, claim } from './autosave-slots.ts'
+import { formatTimeAgo } from './relative-time.ts'
+import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
+import { getOrphanedAutosaves, getActiveSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
 import { strings } from './strings.ts'
-import { workspaceDb as shelf } from './database.ts'
+import { workspaceDb } from './database.ts'
 import { isWriting, writtenIn } from '../stop-editor/store.ts'
 import { getWorkspaceTitle } from '../../ui/state/workspace-helpers.ts'
 import { computeRunChecksum } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { rememberLeft } from './last-session.ts'
-import { useSaved } from './state.ts'
-import { tellTrouble } from './storage-errors.ts'
-import { isOwn, isUnsaved } from './unsaved.ts'
-import { isAnswered, withAnswers } from './file.ts'
+import { saveLastSlot } from './last-session.ts'
+import { useSavedWork } from './saved-work-store.ts'
+import { reportStorageError } from './storage-errors.ts'
+import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
+import { hasPredictions, withSavedAnswers } from './workspace-file.ts'
 
-/** Keeps what is open from moment to moment, and offers back what was left. */
+/** Autosaves the open workspace and offers to restore unsaved work from earlier sessions. */
 export function useAutosave(): void {
-  const work = useWorkspace()
+  const workspace = useWorkspace()
   const opener = useOpener()
   const offered = useRef<Notice>(undefined)
-  const offer = useStableCallback((text: string, label: string, slot: Slot, isOneOfMany: boolean) => {
+  const offer = useStableCallback((text: string, label: string, slot: AutosaveRecord, hasMore: boolean) => {
     const open = async () => {
-      const { openSlot } = await import('./unpack.ts')
-      await opener.workspace(() => openSlot(slot))
+      const { openAutosave } = await import('./deserialize.ts')
+      await opener.workspace(() => openAutosave(slot))
     }
     const seeAll = { label: strings.seeAll(), onClick: () => useUi.getState().openDrawer('saved') }
     offered.current = {
       text,
-      actions: [{ label, onClick: () => void open() }, ...(isOneOfMany ? [seeAll] : [])],
+      actions: [{ label, onClick: () => void open() }, ...(hasMore ? [seeAll] : [])],
     }
-    whenFree(offered.current)
+    queueNotice(offered.current)
   })
-  // Whoever plays on, moves or acts has declined: it is in the drawer, and no longer in the way.
+  // Dismiss the offer once the user plays, seeks or intervenes. The autosave remains in the panel.
   useEffect(() => {
-    const { player } = work
+    const { player } = workspace
     const [run, { at }] = [player.run(), player.getState()]
     return player.subscribe(() => {
-      const { notice, setNotice: notify } = useUi.getState()
-      const isOn = player.getState().at !== at || player.run() !== run
-      if (notice && notice === offered.current && isOn) notify(null)
+      const { notice, setNotice } = useUi.getState()
+      const hasMovedOn = player.getState().at !== at || player.run() !== run
+      if (notice && notice === offered.current && hasMovedOn) setNotice(null)
     })
-  }, [work])
+  }, [workspace])
   useEffect(() => {
-    const onLeft = (slot: Slot) => {
-      if (!isPresenting()) offer(strings.leftBehind({ scenario: translate(slot.title) }), strings.goBack(), slot, false)
+    const onAbandoned = (slot: AutosaveRecord) => {
+      if (!isPresenting()) offer(strings.autosaved({ scenario: translate(slot.title) }), strings.goBack(), slot, false)
     }
-    return keepWork(work, onLeft)
-  }, [work, offer])
-  const isFresh = useRef(work.saved === undefined)
+    return startAutosave(workspace, onAbandoned)
+  }, [workspace, offer])
+  const isFresh = useRef(workspace.saved === undefined)
   useEffect(() => {
     const offerLast = async () => {
-      const [slot, ...others] = await leftByOthers()
+      const [slot, ...others] = await loadOrphanedAutosaves()
       if (!slot || slot.isOffered) return
-      await shelf.put('slots', { ...slot, isOffered: true }).catch(forgiven)
-      const ago = agoText(slot.savedAt, Date.now())
-      const text = strings.goOnWith({ scenario: translate(slot.title), ago })
-      offer(text, strings.goOn(), slot, others.length > 0)
+      await workspaceDb.put('slots', { ...slot, isOffered: true }).catch(ignoreError)
+      const ago = formatTimeAgo(slot.savedAt, Date.now())
+      const text = strings.restorePrompt({ scenario: translate(slot.title), ago })
+      offer(text, strings.restore(), slot, others.length > 0)
     }
     if (isFresh.current && !isPresenting()) void offerLast()
   }, [offer])
 }
 
-/** Before an audience nothing is offered: it is all in the drawer. */
+/** Returns true in projector mode, where no offer to restore an autosave is shown. */
 const isPresenting = () => useUi.getState().theme === 'projector'
 
 type Notice = NonNullable<ReturnType<typeof useUi.getState>['notice']>
 
-/** There is one notice at a time, and whatever is said already goes before. */
-function whenFree(notice: Notice): void {
+/** Shows `notice` once no other notice is displayed. */
+function queueNotice(notice: Notice): void {
   if (!useUi.getState().notice) return useUi.getState().setNotice(notice)
-  const stop = useUi.subscribe(({ notice: other }) => {
+  const unsubscribe = useUi.subscribe(({ notice: other }) => {
     if (other) return
-    stop()
-    // What its answer does comes first, and may have more to say.
-    setTimeout(() => whenFree(notice))
+    unsubscribe()
+    // Let the dismissed notice's action run first, because it may show another notice.
+    setTimeout(() => queueNotice(notice))
   })
 }
 
-/** Latest first; each is offered once, then it is in the drawer. */
-async function leftByOthers(): Promise<readonly Slot[]> {
-  const [slots, live] = await Promise.all([shelf.all('slots').catch(forgiven), liveSlots()])
-  return leftIn(slotsIn(slots), live)
+async function loadOrphanedAutosaves(): Promise<readonly AutosaveRecord[]> {
+  const [slots, active] = await Promise.all([workspaceDb.getAll('slots').catch(ignoreError), getActiveSlots()])
+  return getOrphanedAutosaves(parseAutosaveRecords(slots), active)
 }
 
-/** As long as there is nothing to keep, it does not matter that nothing can be kept. */
-const forgiven = () => []
+/** Treats a storage error as an empty result. Errors matter only once there is something to save. */
+const ignoreError = () => []
 
-/** A little later than the address, so that both are of the same moment. */
-const AFTER_MS = 500
+/** The autosave delay. Slightly longer than the URL update delay, so that both reflect the same moment. */
+const SAVE_DELAY_MS = 500
 
-/** Nothing of it is needed before something was done; but by then its host may have a newer version, and no longer this file. */
-const PACK_AFTER_MS = 2000
-const packing = () =>
-  import('./pack.ts').catch(() => {
-    throw new DOMException('What packs the work did not load.', 'NetworkError')
+/** Preloads the serializer before the first edit, because a new deployment may have removed its chunk by then. */
+const PRELOAD_DELAY_MS = 2000
+const loadSerializer = () =>
+  import('./serialize.ts').catch(() => {
+    throw new DOMException('The workspace serializer failed to load.', 'NetworkError')
   })
 
 /**
- * Keeps the work from moment to moment, whenever its runs stand still and when the page is left, in a slot that no other tab writes
- * to. Stopped, because other work takes its place, it says what was left that would be missed.
+ * Saves the workspace to this tab's own slot whenever playback is paused and when the page is hidden. The returned
+ * function stops autosaving, and calls `onAbandoned` if there were unsaved changes.
  */
-function keepWork(work: Workspace, onLeft: (slot: Slot) => void): () => void {
-  const { player, saved: kept } = work
-  const life = new AbortController()
-  const listening = new AbortController()
-  let named = kept?.named ?? null
+function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord) => void): () => void {
+  const { player, saved } = workspace
+  const slotLock = new AbortController()
+  const listeners = new AbortController()
+  let named = saved?.named ?? null
   let slot: string | undefined
   let isWritten = false
   let timer: ReturnType<typeof setTimeout> | undefined
-  const claiming = claim(kept?.slot, life.signal)
-  void claiming.then((id) => (slot = id))
-  useSaved.setState({ present: named })
+  const slotPromise = claimAutosaveSlot(saved?.slot, slotLock.signal)
+  void slotPromise.then((id) => (slot = id))
+  useSavedWork.setState({ currentSave: named })
 
-  const isWorthIt = () => isOwn(work) || isAnswered(work) || isWriting(player)
-  async function write(id: string): Promise<Slot | undefined> {
-    if (!isWorthIt()) {
-      if (isWritten) await shelf.change('slots', id, () => undefined)
+  const shouldSave = () => hasUserChanges(workspace) || hasPredictions(workspace) || isWriting(player)
+  async function write(id: string): Promise<AutosaveRecord | undefined> {
+    if (!shouldSave()) {
+      if (isWritten) await workspaceDb.update('slots', id, () => undefined)
       isWritten = false
       return undefined
     }
-    const { packInTurns } = await packing()
-    const packed = await packInTurns(work)
+    const { serializeWorkspaceAsync } = await loadSerializer()
+    const file = await serializeWorkspaceAsync(workspace)
     const record = {
       id,
-      title: getWorkspaceTitle(work),
+      title: getWorkspaceTitle(workspace),
       runs: player.getState().runs.length,
       savedAt: Date.now(),
-      isUnsaved: isUnsaved(work) || isWriting(player),
+      isUnsaved: hasUnsavedChanges(workspace) || isWriting(player),
       isOffered: false,
       drafts: [...writtenIn(player)],
-      hasSentWords: work.hasCustomText ?? false,
+      hasSentWords: workspace.hasCustomText ?? false,
       ...(named && { named }),
-      work: withAnswers(packed, work),
+      work: withSavedAnswers(file, workspace),
     }
-    // When the page is being left, nothing comes after what is asked for by now.
-    await shelf.put('slots', record)
-    if (!isWritten) await pruneSlots(shelf, slotsIn(await shelf.all('slots')), await liveSlots())
+    // Write first: if the page is unloading, later requests will not run.
+    await workspaceDb.put('slots', record)
+    if (!isWritten)
+      await pruneAutosaves(workspaceDb, parseAutosaveRecords(await workspaceDb.getAll('slots')), await getActiveSlots())
     isWritten = true
     return record
   }
-  async function tryToWrite(): Promise<Slot | undefined> {
+  async function tryWrite(): Promise<AutosaveRecord | undefined> {
     clearTimeout(timer)
     try {
-      return await write(slot ?? (await claiming))
+      return await write(slot ?? (await slotPromise))
     } catch (error) {
-      // Answers alone are no loss worth a word.
-      if (isOwn(work)) tellTrouble(error, false)
+      // Losing only quiz answers is not worth a warning.
+      if (hasUserChanges(workspace)) reportStorageError(error, false)
       return undefined
     }
   }
   function writeSoon(): void {
     clearTimeout(timer)
-    if (player.getState().status !== 'playing') timer = setTimeout(() => void writeWhole(), AFTER_MS)
+    if (player.getState().status !== 'playing') timer = setTimeout(() => void writeWithChecksum(), SAVE_DELAY_MS)
   }
-  /** What is kept has the checksum of the run: a long one would hold up the page. */
-  async function writeWhole(): Promise<void> {
+  /** Computes the checksum in time slices first, because a long run would otherwise block the page. */
+  async function writeWithChecksum(): Promise<void> {
     // A run that exceeds its budget is saved without a checksum.
-    if (isWorthIt()) await computeRunChecksum(player.run().timeline).catch(() => undefined)
-    await tryToWrite()
+    if (shouldSave()) await computeRunChecksum(player.run().timeline).catch(() => undefined)
+    await tryWrite()
   }
 
-  const { signal } = listening
+  const { signal } = listeners
   addEventListener(
     'pagehide',
     () => {
-      rememberLeft(isWorthIt() ? slot : undefined)
-      void tryToWrite()
+      saveLastSlot(shouldSave() ? slot : undefined)
+      void tryWrite()
     },
     { signal },
   )
-  document.addEventListener('visibilitychange', () => document.hidden && void tryToWrite(), { signal })
-  const stops = [
+  document.addEventListener('visibilitychange', () => document.hidden && void tryWrite(), { signal })
+  const unsubscribers = [
     player.subscribe(writeSoon),
-    useSaved.subscribe(({ present }) => {
-      if (present === named) return
-      named = present
+    useSavedWork.subscribe(({ currentSave }) => {
+      if (currentSave === named) return
+      named = currentSave
       writeSoon()
     }),
   ]
-  if (isOwn(work)) writeSoon()
-  const early = setTimeout(() => void packing().catch(() => undefined), PACK_AFTER_MS)
+  if (hasUserChanges(workspace)) writeSoon()
+  const preloadTimer = setTimeout(() => void loadSerializer().catch(() => undefined), PRELOAD_DELAY_MS)
 
   return () => {
-    clearTimeout(early)
-    listening.abort()
-    stops.forEach((stop) => stop())
+    clearTimeout(preloadTimer)
+    listeners.abort()
+    unsubscribers.forEach((unsubscribe) => unsubscribe())
     const finish = async () => {
-      const left = await tryToWrite()
-      life.abort()
-      if (left?.isUnsaved) onLeft(left)
+      const record = await tryWrite()
+      slotLock.abort()
+      if (record?.isUnsaved) onAbandoned(record)
     }
     void finish()
   }

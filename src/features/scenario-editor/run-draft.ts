@@ -1,4 +1,4 @@
-import { markKept } from '../saved-work/unsaved.ts'
+import { markSaved } from '../saved-work/unsaved-changes.ts'
 import type { WorkspaceOpener, Workspace } from '../../ui/state/workspace.ts'
 import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
@@ -34,7 +34,7 @@ export async function runIt(opener: WorkspaceOpener): Promise<void> {
     return
   }
   // As long as nothing is done to it, the draft has it all.
-  markKept(work)
+  markSaved(work)
   work.player.play()
   played.add(present.scenario)
   done()

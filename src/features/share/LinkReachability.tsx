@@ -1,7 +1,7 @@
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { savePageAt, wholePage } from '../saved-work/offline/savePageAt.ts'
+import { downloadStandalonePage, standalonePageUrl } from '../saved-work/offline/download-page.ts'
 import { site } from './site.ts'
 import type { Made } from './useLink.ts'
 import { strings } from './strings.ts'
@@ -21,12 +21,12 @@ export function LinkReachability({ title, make }: ReachProps) {
     const { showToast } = useUi.getState()
     const made = make()
     if ('problem' in made) showToast({ text: made.problem })
-    else if (!(await savePageAt(made.link, title))) showToast({ text: strings.pageNotSaved() })
+    else if (!(await downloadStandalonePage(made.link, title))) showToast({ text: strings.pageNotSaved() })
   }
   return (
     <div className="my-2 rounded-cell border-s-4 border-ink bg-panel px-3 py-2 text-14">
       <p className="font-semibold">{strings[reach]()}</p>
-      {wholePage !== undefined && (
+      {standalonePageUrl !== undefined && (
         <>
           <p className="mt-1">{strings.pageInstead()}</p>
           <Button variant="outline" className="my-2" onClick={() => void save()}>

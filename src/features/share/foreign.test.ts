@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import corpus from '../../runtime/share-link/corpus.json'
 import { wrapLinkBody } from '../../runtime/share-link/envelope.ts'
-import { FileError } from '../saved-work/error.ts'
-import { packWork } from '../saved-work/pack.ts'
-import { openText } from '../saved-work/unpack.ts'
+import { FileError } from '../saved-work/file-error.ts'
+import { serializeWorkspace } from '../saved-work/serialize.ts'
+import { openFileContent } from '../saved-work/deserialize.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
@@ -60,7 +60,7 @@ const works = await Promise.all(
     const work = await openPreset(id)
     work.player.seek(1_000_000)
     work.player.intervene({ do: 'crash', node: 'n2' })
-    return packWork(work)
+    return serializeWorkspace(work)
   }),
 )
 
@@ -96,7 +96,7 @@ test('files in which anything stands instead of a field', async () => {
   await fc.assert(
     fc.asyncProperty(change, async ([json, path, put]) => {
       const text = JSON.stringify(withValue(json, path, put)) ?? ''
-      expect(await answer(openText(text, 'a.json'))).toMatch(/\w/)
+      expect(await answer(openFileContent(text, 'a.json'))).toMatch(/\w/)
     }),
     { numRuns: 500 },
   )
@@ -108,7 +108,7 @@ test('files that were cut, or of which some characters are others', async () => 
   await fc.assert(
     fc.asyncProperty(fc.constantFrom(...texts), edit, async (text, [place, cut, put]) => {
       const at = place % text.length
-      expect(await answer(openText(text.slice(0, at) + put + text.slice(at + cut), 'a.json'))).toMatch(/\w/)
+      expect(await answer(openFileContent(text.slice(0, at) + put + text.slice(at + cut), 'a.json'))).toMatch(/\w/)
     }),
     { numRuns: 300 },
   )

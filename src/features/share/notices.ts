@@ -1,9 +1,9 @@
 import { ScenarioError } from '../../core/engine/errors.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { translate } from '../../lib/i18n.ts'
-import { FileError } from '../saved-work/error.ts'
-import { hasRefused } from '../saved-work/storage-errors.ts'
-import { isUnsaved } from '../saved-work/unsaved.ts'
+import { FileError } from '../saved-work/file-error.ts'
+import { hasStorageFailed } from '../saved-work/storage-errors.ts'
+import { hasUnsavedChanges } from '../saved-work/unsaved-changes.ts'
 import { isLecturePart } from '../../ui/state/lecture-position.ts'
 import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
@@ -15,7 +15,7 @@ import { strings } from './strings.ts'
 
 /** What is put aside is kept, and offered back. Where the browser keeps nothing, it is asked about first. */
 export function replaceOrAsk(present: Workspace, other: Workspace, replace: () => void): void {
-  if (!hasRefused() || !isUnsaved(present)) return replace()
+  if (!hasStorageFailed() || !hasUnsavedChanges(present)) return replace()
   useUi.getState().setNotice({
     text: strings.wouldReplace({ scenario: translate(getWorkspaceTitle(other)) }),
     actions: [

@@ -13,8 +13,8 @@ import { openSharedLink } from '../../ui/state/workspace.ts'
 import { hintIn } from '../scenario-editor/text/hint.ts'
 import { readText } from '../scenario-editor/text/read.ts'
 import { textOf } from '../scenario-editor/text/format-json.ts'
-import { packWork } from '../saved-work/pack.ts'
-import { openText } from '../saved-work/unpack.ts'
+import { serializeWorkspace } from '../saved-work/serialize.ts'
+import { openFileContent } from '../saved-work/deserialize.ts'
 
 /** The longest program that there may be goes through every door that a scenario takes. */
 
@@ -41,10 +41,10 @@ test('as a link it is the same run, and a stranger’s', async () => {
 })
 
 test('as a file, and as saved work with an act in it', async () => {
-  const work = await openText(JSON.stringify(scenario), 'mine.json')
+  const work = await openFileContent(JSON.stringify(scenario), 'mine.json')
   work.player.intervene({ do: 'crash', node: 'n2' })
-  const saved = packWork(work)
-  expect(packWork(await openText(JSON.stringify(saved), 'saved.json'))).toEqual(saved)
+  const saved = serializeWorkspace(work)
+  expect(serializeWorkspace(await openFileContent(JSON.stringify(saved), 'saved.json'))).toEqual(saved)
 })
 
 test('as the editor’s text, where a mistake in it is told with the program’s own line', async () => {

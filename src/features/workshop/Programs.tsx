@@ -8,7 +8,7 @@ import { Section } from '../../ui/components/Section.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
-import { agoText } from '../saved-work/relative-time.ts'
+import { formatTimeAgo } from '../saved-work/relative-time.ts'
 import { blank } from './blank.ts'
 import { carriedTo, programOf, replaceText, type DeskProps } from './editing-context.ts'
 import { enterWorkshop } from './enter.ts'
@@ -119,7 +119,7 @@ function Kept({ sheet }: { sheet: StoredProgram }) {
       <button type="button" className="min-h-11 min-w-0 flex-1 py-1 text-start" onClick={open}>
         <span className="block truncate font-semibold">{title}</span>
         {/* oxlint-disable-next-line react/purity -- it need not tick */}
-        <span className="text-14 text-muted">{agoText(sheet.savedAt, Date.now())}</span>
+        <span className="text-14 text-muted">{formatTimeAgo(sheet.savedAt, Date.now())}</span>
       </button>
       <Button aria-label={strings.remove({ title })} onClick={remove}>
         <Icon name="trash" size={18} />

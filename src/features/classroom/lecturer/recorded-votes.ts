@@ -4,7 +4,7 @@ import { getRecordedVotes, withoutRecordedVotes, withRecordedVotes } from '../..
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { saveLecture, refreshLectures, useLectureStore } from '../../lecture/lecture-store.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { newId } from '../../saved-work/records.ts'
+import { generateRecordId } from '../../saved-work/records.ts'
 import { sumVotes } from '../VoteChart.tsx'
 import { getEpochDay } from '../../../ui/locale/calendar-day.ts'
 import type { AskedQuestion } from './room-storage.ts'
@@ -26,7 +26,7 @@ export function getPreviousVotes(asked: AskedQuestion): RecordedVotes | undefine
 /** Records the room's votes in the saved copy of the lecture, creating that copy if necessary. */
 export async function saveVotes(presented: Lecture): Promise<void> {
   await refreshLectures()
-  const { id = newId(), lecture = presented } =
+  const { id = generateRecordId(), lecture = presented } =
     useLectureStore
       .getState()
       .lectures.find((saved) => isSameLecture(withoutRecordedVotes(saved.lecture), withoutRecordedVotes(presented))) ??

@@ -10,7 +10,7 @@ import { getStopKey } from '../../../runtime/player/stops.ts'
 import { useOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { openSharedLink, type WorkspaceOpener, type Workspace } from '../../../ui/state/workspace.ts'
 import { leaveLecture, getLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { markKept } from '../../saved-work/unsaved.ts'
+import { markSaved } from '../../saved-work/unsaved-changes.ts'
 import { complain } from '../../share/open.ts'
 import { openRunOrLectureLink } from '../../lecture/open-any-link.ts'
 import { usePhone, useStudentView } from './phone-store.ts'
@@ -112,7 +112,7 @@ function stashExercise(workspace: Workspace): void {
   const { exercise } = useStudentView.getState()
   if (!exercise || !isExerciseWorkspace(workspace, exercise.link)) return
   activeExercise = { id: exercise.id, workspace }
-  markKept(workspace)
+  markSaved(workspace)
 }
 
 export async function openRoomExercise(

@@ -11,7 +11,7 @@ import { useExpandedPart, collapsePart, withPartSource } from './expand-part.ts'
 import { strings } from './strings.ts'
 import { createRewoundWorkspace } from '../../../ui/state/workspace-helpers.ts'
 import { prepare } from '../../stop-editor/store.ts'
-import { markKept } from '../../saved-work/unsaved.ts'
+import { markSaved } from '../../saved-work/unsaved-changes.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
@@ -105,7 +105,7 @@ async function editOnStage({ key, part }: PartItem, title: string, opener: Works
     const source = await preloadPartInfo({ run: await linkTo(createRewoundWorkspace(workspace)) })
     updatePart(key, (current) => withPartSource(current, source))
     // The run is now saved as part of the lecture.
-    markKept(workspace)
+    markSaved(workspace)
     toLecture()
   }
   useUi.getState().openDrawer(null)

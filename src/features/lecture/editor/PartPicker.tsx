@@ -12,10 +12,10 @@ import { addPart, useLectureEditor } from './editor-store.ts'
 import { strings } from './strings.ts'
 import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { createRewoundWorkspace, getWorkspaceTitle } from '../../../ui/state/workspace-helpers.ts'
-import { openNamed } from '../../saved-work/unpack.ts'
-import { useSaved } from '../../saved-work/state.ts'
-import { refresh } from '../../saved-work/store.ts'
-import { isOwn } from '../../saved-work/unsaved.ts'
+import { openNamedRecord } from '../../saved-work/deserialize.ts'
+import { useSavedWork } from '../../saved-work/saved-work-store.ts'
+import { refreshSavedWork } from '../../saved-work/actions.ts'
+import { hasUserChanges } from '../../saved-work/unsaved-changes.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
@@ -95,8 +95,8 @@ function Card({ card: { id, title: name, question, minutes = 0 } }: { card: Scen
 
 function UserWorkspaces() {
   const workspace = useWorkspace()
-  const named = useSaved((state) => state.named)
-  useEffect(() => void refresh(), [])
+  const named = useSavedWork((state) => state.named)
+  useEffect(() => void refreshSavedWork(), [])
   const add = async (title: string, load: () => Promise<Workspace>) => {
     try {
       addPart(await createPart(await load()), title)
@@ -106,12 +106,14 @@ function UserWorkspaces() {
   }
   const openTitle = translate(getWorkspaceTitle(workspace))
   const entries = [
-    ...(isOwn(workspace) ? [{ key: '', title: openTitle, kind: strings.openNow(), load: async () => workspace }] : []),
+    ...(hasUserChanges(workspace)
+      ? [{ key: '', title: openTitle, kind: strings.openNow(), load: async () => workspace }]
+      : []),
     ...named.map((record) => ({
       key: record.id,
       title: record.name,
       kind: strings.saved(),
-      load: () => openNamed(record),
+      load: () => openNamedRecord(record),
     })),
   ]
   if (entries.length === 0) return null

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { isSameLecture, MAX_LECTURE_PARTS, type Lecture, type LecturePart } from '../../../runtime/lecture/lecture.ts'
-import { newId } from '../../saved-work/records.ts'
+import { generateRecordId } from '../../saved-work/records.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { deleteLecture, saveLecture, refreshLectures, useLectureStore } from '../lecture-store.ts'
 import { strings } from './strings.ts'
@@ -12,7 +12,7 @@ interface EditorState {
   readonly items: readonly PartItem[]
 }
 
-export const useLectureEditor = create<EditorState>()(() => ({ id: newId(), title: '', items: [] }))
+export const useLectureEditor = create<EditorState>()(() => ({ id: generateRecordId(), title: '', items: [] }))
 
 const toLecture = ({ title, items }: EditorState): Lecture => ({
   lecture: 1,
@@ -28,10 +28,10 @@ export function useIsLectureSaved(): boolean {
 
 export const getEditedLecture = (): Lecture => toLecture(useLectureEditor.getState())
 
-const createItem = (part: LecturePart): PartItem => ({ key: newId(), part })
+const createItem = (part: LecturePart): PartItem => ({ key: generateRecordId(), part })
 
 /** Opens a lecture in the editor. Without `id`, the first change saves it as a new lecture. */
-export function editLecture({ title, parts }: Lecture, id = newId()): void {
+export function editLecture({ title, parts }: Lecture, id = generateRecordId()): void {
   const current = useLectureEditor.getState()
   // Keep the existing items if nothing changed, so that unfinished stop edits survive.
   const isUnchanged =
@@ -110,7 +110,7 @@ export const updatePart = (key: string, updater: (part: LecturePart) => LectureP
 
 export function deleteEditedLecture(): void {
   const before = useLectureEditor.getState()
-  useLectureEditor.setState({ id: newId(), title: '', items: [] })
+  useLectureEditor.setState({ id: generateRecordId(), title: '', items: [] })
   void deleteLecture(before.id)
   useUi.getState().openDrawer(null)
   useUi.getState().showToast({

@@ -2,7 +2,7 @@ import type { Lecture } from '../../../runtime/lecture/lecture.ts'
 import { getSlideAction, type Slide } from '../../../runtime/lecture/slides.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
-import { markKept } from '../../saved-work/unsaved.ts'
+import { markSaved } from '../../saved-work/unsaved-changes.ts'
 import { updateLessonState } from '../../lesson/store.ts'
 import { openLectureAt, getPartSlides, showSlide } from '../open-part.ts'
 import { isLecturePart, useLecturePosition, type LecturePosition } from '../../../ui/state/lecture-position.ts'
@@ -15,7 +15,7 @@ export type ShowWorkspace = (workspace: Workspace) => unknown
 export const createWorkspaceSwitcher =
   (current: Workspace, opener: WorkspaceOpener): ShowWorkspace =>
   (next) => {
-    if (isLecturePart(current) && useUi.getState().theme === 'projector') markKept(current)
+    if (isLecturePart(current) && useUi.getState().theme === 'projector') markSaved(current)
     return opener.workspace(() => Promise.resolve(next))
   }
 

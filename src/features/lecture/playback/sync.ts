@@ -17,7 +17,7 @@ import { isFixedVersion } from '../../../ui/state/variant-runs.ts'
 import { lecturePositionSchema, type StoredLecturePosition } from './position-schema.ts'
 import { returnToSlide } from './navigate.ts'
 import { setExercise } from '../../lesson/goal-task.ts'
-import { keepGiven } from '../../saved-work/last-session.ts'
+import { savePresentation } from '../../saved-work/last-session.ts'
 
 /** Restores the data that a serialized workspace lacks: the part's authored run and its exercise. */
 async function restorePartContext(workspace: Workspace, part: LecturePart | undefined): Promise<void> {
@@ -66,7 +66,7 @@ export const lecturePositionSync: PositionSync = {
 
 /** Stores the lecture position on every change, to survive a reload. Returns a function that stops this. */
 export function persistLecturePosition(workspace: Workspace): () => void {
-  const save = () => keepGiven(lecturePositionSync.read(workspace))
+  const save = () => savePresentation(lecturePositionSync.read(workspace))
   save()
   const unsubscribers = [
     useLecturePosition.subscribe(save),

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { createPresentationStore } from '../presentation-store.ts'
-import { packWork } from '../../saved-work/pack.ts'
-import { openWork } from '../../saved-work/unpack.ts'
+import { serializeWorkspace } from '../../saved-work/serialize.ts'
+import { restoreWorkspace } from '../../saved-work/deserialize.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { openDefaultWorkspace, openPreset, type Workspace } from '../../../ui/state/workspace.ts'
 import { WindowSync } from './WindowSync.ts'
@@ -236,9 +236,9 @@ describe('reconnecting windows', () => {
     audience.player.seek(1_000_000)
     audience.player.intervene({ do: 'crash', node: 'n3' })
     await eventually(() => expect(speaker.shown).toEqual(audience.shown))
-    const file = packWork(audience.workspace as Workspace)
+    const file = serializeWorkspace(audience.workspace as Workspace)
     audience.leave()
-    const restored = await openWork(file, 'mine')
+    const restored = await restoreWorkspace(file, 'mine')
     const reopened = openWindow('audience', restored)
     speaker.player.compare(null)
     speaker.player.seek(500_000)

@@ -3,9 +3,9 @@ import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import { applyPlayerPosition, getPlayerPosition } from '../../../runtime/player/sync.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { type PresentationState, presentationStore } from '../presentation-store.ts'
-import { FileError } from '../../saved-work/error.ts'
-import { readWork, type WorkFile } from '../../saved-work/file.ts'
-import { areSame, markKept } from '../../saved-work/unsaved.ts'
+import { FileError } from '../../saved-work/file-error.ts'
+import { parseWorkspaceFile, type WorkspaceFile } from '../../saved-work/workspace-file.ts'
+import { areRunsEqual, markSaved } from '../../saved-work/unsaved-changes.ts'
 import { isAbortError } from '../../../ui/state/long-task.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import {
@@ -16,7 +16,7 @@ import {
   type SyncChannel,
   openSyncChannel,
 } from './sync-messages.ts'
-import { newId } from '../../saved-work/records.ts'
+import { generateRecordId } from '../../saved-work/records.ts'
 import { useEffect, useMemo } from 'react'
 import { lecturePositionSync, type PositionSync } from '../../lecture/playback/sync.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
@@ -45,7 +45,7 @@ const JOIN_WAIT_MS = 1000
  * after a local change and runs its own playback. The author of the last change rebroadcasts while playing.
  */
 export class WindowSync {
-  private readonly id = newId()
+  private readonly id = generateRecordId()
   private channel: SyncChannel | undefined
   private readonly options: SyncOptions
   /** The Lamport timestamp and the author of the latest change. */
@@ -117,8 +117,8 @@ export class WindowSync {
   private getRunsId({ player }: Workspace): string {
     const { runs } = player.getState()
     const cached = this.runsIds.get(player)
-    if (cached && areSame(cached.runs, runs)) return cached.runsId
-    return this.setRunsId(player, newId())
+    if (cached && areRunsEqual(cached.runs, runs)) return cached.runsId
+    return this.setRunsId(player, generateRecordId())
   }
 
   private setRunsId(player: Player, runsId: string): string {
@@ -233,8 +233,8 @@ function isInSync(player: Player, { standing, isPlaying }: SyncState): boolean {
 }
 
 /** Imports the saved-work code lazily, because most windows never need it. */
-async function pack(workspace: Workspace): Promise<WorkFile> {
-  const { packInTurns: serializeWorkspaceAsync } = await import('../../saved-work/pack.ts')
+async function pack(workspace: Workspace): Promise<WorkspaceFile> {
+  const { serializeWorkspaceAsync } = await import('../../saved-work/serialize.ts')
   return serializeWorkspaceAsync(workspace)
 }
 
@@ -243,15 +243,15 @@ async function pack(workspace: Workspace): Promise<WorkFile> {
  * identical (after a reload), or `undefined` if the data is invalid.
  */
 async function unpack(packed: unknown, current: Workspace | undefined): Promise<Workspace | undefined> {
-  const [{ isSameWork: isSameWorkspaceFile }, { openWork: restoreWorkspace }] = await Promise.all([
-    import('../../saved-work/pack.ts'),
-    import('../../saved-work/unpack.ts'),
+  const [{ isSameWorkspaceFile }, { restoreWorkspace }] = await Promise.all([
+    import('../../saved-work/serialize.ts'),
+    import('../../saved-work/deserialize.ts'),
   ])
   try {
-    const file = readWork(packed, '')
-    if (current && isSameWorkspaceFile(readWork(await pack(current), ''), file)) return current
+    const file = parseWorkspaceFile(packed, '')
+    if (current && isSameWorkspaceFile(parseWorkspaceFile(await pack(current), ''), file)) return current
     const workspace = await restoreWorkspace(file, '')
-    markKept(workspace)
+    markSaved(workspace)
     return workspace
   } catch (error) {
     if (error instanceof FileError || isAbortError(error)) return undefined

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { scenarioIds } from '../../../content/scenario-registry.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { openPreset } from '../../../ui/state/workspace.ts'
-import { isOwn } from '../../saved-work/unsaved.ts'
+import { hasUserChanges } from '../../saved-work/unsaved-changes.ts'
 import { findAuthoredAndEdited } from '../../lesson/counterfactual/authored-run.ts'
 import { isAtLessonEnd } from '../../lesson/lesson-end.ts'
 import {
@@ -44,7 +44,7 @@ test.each([
   stopComparing(player)
   expect(player.run()).toBe(original)
   expect(isAtLessonEnd(player.getState())).toBe(true)
-  expect(isOwn(workspace)).toBe(false)
+  expect(hasUserChanges(workspace)).toBe(false)
   expect(findAuthoredAndEdited(workspace)).toEqual({ authored: 0, edited: 1 })
 })
 
@@ -57,7 +57,7 @@ test('the fixed run is still recognized when shown alone, even after an interven
   player.seek(1_000_000)
   player.intervene({ do: 'crash', node: 'n2' })
   expect(hasFixApplied(player.run(), workspace)).toBe(true)
-  expect(isOwn(workspace)).toBe(true)
+  expect(hasUserChanges(workspace)).toBe(true)
 })
 
 test.each(scenarioIds)('%s: the original run is not recognized as fixed', async (id) => {

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { afterEach, expect, test, vi } from 'vitest'
-import { savePageAt, isPage } from './savePageAt.ts'
+import { downloadStandalonePage, isAppPage } from './download-page.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
-test('a login that answers in place of the page is not saved as the page', async () => {
+test("does not download a captive portal's page in place of the app", async () => {
   const click = vi.fn<() => void>()
   vi.stubGlobal('document', { createElement: () => ({ click }) })
   const isSaved = (html: string) => {
     vi.stubGlobal('fetch', async () => new Response(html))
-    return savePageAt('', 'Mine')
+    return downloadStandalonePage('', 'Mine')
   }
   expect(await isSaved('<!doctype html><title>Welcome to our Wi-Fi</title>')).toBe(false)
   expect(click).not.toHaveBeenCalled()
@@ -17,9 +17,9 @@ test('a login that answers in place of the page is not saved as the page', async
   expect(click).toHaveBeenCalledOnce()
 })
 
-test('the page is known as such, here and by the service worker', () => {
+test('recognizes index.html by the same marker as the service worker', () => {
   const read = (file: string) => readFileSync(new URL(`../../../../${file}`, import.meta.url), 'utf8')
   const [, mark = ''] = /mark = '(.*)'/.exec(read('scripts/service-worker.mjs')) ?? []
-  expect(isPage(read('index.html'))).toBe(true)
-  expect(isPage(mark)).toBe(true)
+  expect(isAppPage(read('index.html'))).toBe(true)
+  expect(isAppPage(mark)).toBe(true)
 })

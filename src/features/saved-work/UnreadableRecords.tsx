@@ -1,32 +1,30 @@
 import { downloadText } from '../../ui/browser/download.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { type Table, workspaceDb as shelf } from './database.ts'
-import { tellTrouble } from './storage-errors.ts'
+import { type StoreName, workspaceDb } from './database.ts'
+import { reportStorageError } from './storage-errors.ts'
 import { strings } from './strings.ts'
 
-interface UnreadableProps {
-  readonly table: Table
+interface UnreadableRecordsProps {
+  readonly storeName: StoreName
   readonly records: readonly unknown[]
-  /** Looks again at what there is. */
   readonly refresh: () => Promise<void>
 }
 
-/** What this browser keeps and this program cannot read: it can be had as a file, and deleted. */
-export function Unreadable({ table, records, refresh }: UnreadableProps) {
+export function UnreadableRecords({ storeName, records, refresh }: UnreadableRecordsProps) {
   const count = records.length
   if (count === 0) return null
-  const change = async (how: (record: unknown) => unknown) => {
+  const updateAll = async (updater: (record: unknown) => unknown) => {
     try {
-      for (const record of records) await shelf.change(table, idOf(record), () => how(record))
+      for (const record of records) await workspaceDb.update(storeName, idOf(record), () => updater(record))
     } catch (error) {
-      tellTrouble(error, true)
+      reportStorageError(error, true)
     }
     await refresh()
   }
   const remove = async () => {
-    await change(() => undefined)
-    const undo = () => void change((record) => record)
+    await updateAll(() => undefined)
+    const undo = () => void updateAll((record) => record)
     useUi.getState().showToast({ text: strings.unreadableRemoved({ count }), undo })
   }
   return (
@@ -35,7 +33,9 @@ export function Unreadable({ table, records, refresh }: UnreadableProps) {
       <div className="-ms-1 flex flex-wrap gap-x-3">
         <Button
           variant="link"
-          onClick={() => downloadText(`faultline-${table}.json`, JSON.stringify(records, null, 2), 'application/json')}
+          onClick={() =>
+            downloadText(`faultline-${storeName}.json`, JSON.stringify(records, null, 2), 'application/json')
+          }
         >
           {strings.file()}
         </Button>
@@ -47,5 +47,5 @@ export function Unreadable({ table, records, refresh }: UnreadableProps) {
   )
 }
 
-/** No record is kept without one. */
+/** Every record has an `id`, because it is the store's key path. */
 const idOf = (record: unknown): string => (record as { readonly id: string }).id

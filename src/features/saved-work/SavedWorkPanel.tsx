@@ -1,0 +1,190 @@
+import { useEffect, useState, type ReactNode } from 'react'
+import { translate } from '../../lib/i18n.ts'
+import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
+import { Button } from '../../ui/components/Button.tsx'
+import { InlineForm } from '../../ui/components/InlineForm.tsx'
+import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
+import { Section } from '../../ui/components/Section.tsx'
+import { useUi } from '../../ui/state/ui-store.ts'
+import { useOpener, useWorkspace, usePlayerState } from '../../ui/state/usePlayer.ts'
+import {
+  refreshSavedWork,
+  deleteAutosave,
+  exportNamedRecord,
+  deleteNamedRecord,
+  renameNamedRecord,
+  exportWorkspace,
+  saveWorkspace,
+} from './actions.ts'
+import { openAutosave, openNamedRecord } from './deserialize.ts'
+import type { AutosaveRecord, NamedRecord } from './records.ts'
+import { MAX_AUTOSAVES } from './autosave-slots.ts'
+import { useSavedWork } from './saved-work-store.ts'
+import { UnreadableRecords } from './UnreadableRecords.tsx'
+import { strings } from './strings.ts'
+import { NameField } from '../../ui/components/NameField.tsx'
+import { getWorkspaceTitle } from '../../ui/state/workspace-helpers.ts'
+import type { NamedSaveRef, Workspace } from '../../ui/state/workspace.ts'
+import { formatTimeAgo, formatRecordSummary } from './relative-time.ts'
+import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
+
+export function SavedWorkPanel() {
+  const openDrawer = useUi((ui) => ui.openDrawer)
+  const named = useSavedWork((state) => state.named)
+  const unreadable = useSavedWork((state) => state.unreadable)
+  useEffect(() => {
+    void refreshSavedWork()
+    // Another tab may have changed the records.
+    const onFocus = () => void refreshSavedWork()
+    addEventListener('focus', onFocus)
+    return () => removeEventListener('focus', onFocus)
+  }, [])
+  return (
+    <DrawerPanel title={strings.title()} onClose={() => openDrawer(null)}>
+      <Section title={strings.currentWork()}>
+        <SaveForm />
+      </Section>
+      <Section title={strings.named()}>
+        {named.length === 0 && <p className="text-14 text-muted">{strings.nothingNamed()}</p>}
+        <ul>
+          {named.map((record) => (
+            <NamedRow key={record.id} named={record} />
+          ))}
+        </ul>
+        <UnreadableRecords storeName="works" records={unreadable} refresh={refreshSavedWork} />
+      </Section>
+      <AutosaveList />
+      <Section title={strings.fromFile()}>
+        <p className="mb-2 text-14 text-muted">{strings.fromFileHint()}</p>
+        <FilePickerButton variant="outline" label={strings.workFile()}>
+          {strings.chooseFile()}
+        </FilePickerButton>
+      </Section>
+      <p className="text-14 text-muted">{strings.storageHint()}</p>
+    </DrawerPanel>
+  )
+}
+
+function AutosaveList() {
+  const autosaves = useSavedWork((state) => state.orphaned)
+  if (autosaves.length === 0) return null
+  return (
+    <Section title={strings.autosaves()}>
+      <p className="mb-2 text-14 text-muted">{strings.autosavesHint({ most: MAX_AUTOSAVES })}</p>
+      <ul>
+        {autosaves.map((slot) => (
+          <AutosaveRow key={slot.id} slot={slot} />
+        ))}
+      </ul>
+    </Section>
+  )
+}
+
+interface RowProps {
+  readonly record: Pick<AutosaveRecord, 'runs' | 'savedAt'>
+  readonly isCurrent?: boolean
+  /** The record's name, or the field for renaming it. */
+  readonly children: ReactNode
+  readonly actions: readonly { readonly label: string; readonly text: string; readonly onClick: () => void }[]
+}
+
+const Row = ({ record, isCurrent = false, children, actions }: RowProps) => (
+  <li className={`mb-2 rounded-card border-[1.5px] px-3 pt-2 pb-1 ${isCurrent ? 'border-ink' : 'border-line'}`}>
+    {children}
+    <p className="text-14 text-muted">{formatRecordSummary(record)}</p>
+    <div className="-ms-1 flex flex-wrap gap-x-3">
+      {actions.map(({ label, text, onClick }) => (
+        <Button key={label} variant="link" className="text-14" aria-label={label} onClick={onClick}>
+          {text}
+        </Button>
+      ))}
+    </div>
+  </li>
+)
+
+function useOpen(): (load: () => Promise<Workspace>) => void {
+  const opener = useOpener()
+  return (load) => {
+    useUi.getState().openDrawer(null)
+    void opener.workspace(load)
+  }
+}
+
+function AutosaveRow({ slot }: { slot: AutosaveRecord }) {
+  const open = useOpen()
+  const name = translate(slot.title)
+  const actions = [
+    { label: strings.openWork({ name }), text: strings.open(), onClick: () => open(() => openAutosave(slot)) },
+    { label: strings.removeWork({ name }), text: strings.remove(), onClick: () => void deleteAutosave(slot) },
+  ]
+  return (
+    <Row record={slot} actions={actions}>
+      <p className="font-semibold wrap-anywhere">{name}</p>
+    </Row>
+  )
+}
+
+function NamedRow({ named }: { named: NamedRecord }) {
+  const { id, name, title } = named
+  const workspace = useWorkspace()
+  const open = useOpen()
+  const isCurrent = useSavedWork(({ currentSave }) => currentSave?.id === id)
+  const [isRenaming, setRenaming] = useState(false)
+  const actions = [
+    { label: strings.openWork({ name }), text: strings.open(), onClick: () => open(() => openNamedRecord(named)) },
+    { label: strings.renameWork({ name }), text: strings.rename(), onClick: () => setRenaming(true) },
+    { label: strings.saveWorkAsFile({ name }), text: strings.file(), onClick: () => exportNamedRecord(named) },
+    {
+      label: strings.removeWork({ name }),
+      text: strings.remove(),
+      onClick: () => void deleteNamedRecord(named, workspace),
+    },
+  ]
+  return (
+    <Row record={named} isCurrent={isCurrent} actions={actions}>
+      {isRenaming ? (
+        <NameField
+          label={strings.renameLabel({ name })}
+          name={name}
+          onSubmit={(text) => {
+            setRenaming(false)
+            if (text !== '' && text !== name) void renameNamedRecord(named, text)
+          }}
+          onCancel={() => setRenaming(false)}
+        />
+      ) : (
+        <p className="font-semibold wrap-anywhere">{name}</p>
+      )}
+      {translate(title) !== name && <p className="text-14 text-muted">{translate(title)}</p>}
+    </Row>
+  )
+}
+
+function SaveForm() {
+  const workspace = useWorkspace()
+  const currentSave = useSavedWork((state) => state.currentSave)
+  usePlayerState()
+  const suggested = currentSave?.name ?? workspace.saved?.name ?? translate(getWorkspaceTitle(workspace))
+  return (
+    <>
+      <p className="mb-3 text-14">{describeSaveStatus(workspace, currentSave)}</p>
+      <InlineForm
+        key={suggested}
+        label={strings.nameLabel()}
+        submitLabel={strings.save()}
+        defaultValue={suggested}
+        onSubmit={(name) => void saveWorkspace(workspace, name)}
+      />
+      <Button variant="link" className="mt-1 text-14" onClick={() => exportWorkspace(workspace)}>
+        {strings.saveAsFile()}
+      </Button>
+    </>
+  )
+}
+
+function describeSaveStatus(workspace: Workspace, currentSave: NamedSaveRef | null): string {
+  if (!currentSave) return hasUserChanges(workspace) ? strings.notNamed() : strings.untouched()
+  const { name, savedAt } = currentSave
+  const ago = formatTimeAgo(savedAt, Date.now())
+  return hasUnsavedChanges(workspace) ? strings.isChanged({ name, ago }) : strings.isNamed({ name, ago })
+}

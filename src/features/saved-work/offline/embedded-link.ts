@@ -1,0 +1,9 @@
+/** A saved HTML page carries its link in this meta tag, because a file name cannot have a URL hash. */
+const META_NAME = 'faultline-link'
+
+/** `link` is a URL hash, including the `#`. */
+export const embedLinkInPage = (html: string, link: string): string =>
+  html.replace('<head>', () => `<head><meta name="${META_NAME}" content="${link}">`)
+
+export const readEmbeddedLink = (): string | undefined =>
+  document.querySelector<HTMLMetaElement>(`meta[name="${META_NAME}"]`)?.content

@@ -1,0 +1,223 @@
+import { describe, expect, test } from 'vitest'
+import { scenario as sampleScenario } from '../../runtime/share-link/testing/sample-scenario.ts'
+import type { Player } from '../../runtime/player/player.ts'
+import { openPreset, type Workspace } from '../../ui/state/workspace.ts'
+import { FileError } from './file-error.ts'
+import { isWorkspaceOrScenario, hasPredictions, withSavedAnswers } from './workspace-file.ts'
+import { serializeWorkspace } from './serialize.ts'
+import { openFileContent, restoreWorkspace } from './deserialize.ts'
+import { hasUserChanges, hasUnsavedChanges, markSaved } from './unsaved-changes.ts'
+
+/** Creates three runs: A played to 2 s, B with S1 crashing at 1 s, and C, which is pruned. */
+async function createEditedWorkspace(id = 'F1'): Promise<Workspace> {
+  const workspace = await openPreset(id)
+  const { player } = workspace
+  player.seek(2_000_000)
+  player.seek(1_000_000)
+  player.intervene({ do: 'crash', node: 'n1' })
+  player.rename(1, 'Without S1')
+  player.seek(1_500_000)
+  player.seek(500_000)
+  player.intervene({ do: 'pause', node: 'n2' })
+  player.show(1)
+  player.hide(2)
+  return workspace
+}
+
+const snapshot = (player: Player) => {
+  const { runs, shown, at, moment } = player.getState()
+  return {
+    shown,
+    at,
+    moment,
+    runs: runs.map(({ run, ...rest }) => ({
+      ...rest,
+      script: run.plan.script,
+      checksum: run.timeline.checksum(),
+    })),
+  }
+}
+const roundTrip = (workspace: Workspace) => openFileContent(JSON.stringify(serializeWorkspace(workspace)), 'mine.json')
+
+describe('workspace round trip', () => {
+  test('preserves runs, names, forks and the playback position', async () => {
+    const workspace = await createEditedWorkspace()
+    expect(snapshot((await roundTrip(workspace)).player)).toEqual(snapshot(workspace.player))
+  })
+
+  test('preserves a moment within an instant, so that intervening there does not fork', async () => {
+    const workspace = await openPreset('F1')
+    for (let step = 0; step < 7; step++) workspace.player.step(1, 'message')
+    const { player } = await roundTrip(workspace)
+    expect(snapshot(player)).toEqual(snapshot(workspace.player))
+    player.intervene({ do: 'crash', node: 'n1' })
+    expect(player.getState().runs).toHaveLength(1)
+  })
+
+  test('preserves a custom scenario and its variant', async () => {
+    const preset = await openPreset('E3', 'fixed')
+    const origin = { ...preset.origin, id: 'Mine' }
+    const workspace = { ...preset, origin, isPreset: false }
+    const opened = await roundTrip(workspace)
+    expect(opened.origin).toEqual(origin)
+    expect(opened.isPreset).toBe(false)
+    expect(snapshot(opened.player)).toEqual(snapshot(workspace.player))
+  })
+
+  test('stores a run that is too large for a link as a scenario', async () => {
+    const workspace = await openPreset('F1')
+    const names = Array.from({ length: 9000 }, (_, i) => `a stop that says ${(i * 7919) % 9973} ${i * i}`)
+    const large = {
+      ...serializeWorkspace(workspace).runs[0]!,
+      plays: { ...workspace.player.run().plan.scenario, stops: names.map((say) => ({ when: 1, say })) },
+    }
+    const opened = await restoreWorkspace({ ...serializeWorkspace(workspace), runs: [large] }, 'large')
+    expect(typeof serializeWorkspace(opened).runs[0]!.plays).toBe('object')
+    expect(snapshot((await roundTrip(opened)).player)).toEqual(snapshot(opened.player))
+  })
+
+  test('gives a new run an unused letter', async () => {
+    const { player } = await roundTrip(await createEditedWorkspace())
+    player.seek(200_000)
+    player.intervene({ do: 'crash', node: 'n3' })
+    expect(player.getState().runs.map(({ id }) => id)).toEqual(['A', 'B', 'C', 'D'])
+  })
+
+  test('opens a plain scenario file', async () => {
+    const { scenario } = (await openPreset('E3')).player.run().plan
+    const workspace = await openFileContent(JSON.stringify(scenario), 'e3.json')
+    expect(workspace.player.run().plan.scenario.id).toBe('E3')
+    expect(workspace.isPreset).toBe(false)
+  })
+})
+
+describe('saved answers', () => {
+  async function createAnsweredWorkspace(): Promise<Workspace> {
+    const workspace = await openPreset('E3')
+    workspace.player.stepStop(1)
+    workspace.player.answer(2)
+    workspace.player.pause()
+    return workspace
+  }
+  const isAskedAgain = ({ player }: Workspace) => {
+    player.seekToStart()
+    player.stepEvent(1)
+    player.seekToEnd()
+    return player.getState().status === 'asking' && player.getState().stop?.stop.ask !== undefined
+  }
+
+  test('does not repeat answered questions after a restore', async () => {
+    const workspace = await createAnsweredWorkspace()
+    const file = withSavedAnswers(serializeWorkspace(workspace), workspace)
+    expect(file.answers).toHaveLength(1)
+    const opened = await openFileContent(JSON.stringify(file), 'mine.json')
+    expect(opened.player.session().answers).toEqual(workspace.player.session().answers)
+    expect(isAskedAgain(opened)).toBe(false)
+  })
+
+  test('omits answers by default, so that the questions are asked again', async () => {
+    const file = serializeWorkspace(await createAnsweredWorkspace())
+    expect(file).toMatchObject({ faultline: 1 })
+    expect(file).not.toHaveProperty('answers')
+    expect(isAskedAgain(await restoreWorkspace(file, 'old'))).toBe(true)
+  })
+
+  test('counts an answer as a prediction, but not a skipped question', async () => {
+    expect(hasPredictions(await createAnsweredWorkspace())).toBe(true)
+    const { player } = await openPreset('E3')
+    player.stepStop(1)
+    player.answer('skip')
+    expect(hasPredictions({ ...(await openPreset('E3')), player })).toBe(false)
+  })
+})
+
+describe('invalid files', () => {
+  const getErrorMessage = (change: (file: Record<string, any>) => unknown) => async () => {
+    const file = structuredClone(serializeWorkspace(await createEditedWorkspace())) as Record<string, any>
+    const content = change(file) ?? file
+    const text = typeof content === 'string' ? content : JSON.stringify(content)
+    const problem = await openFileContent(text, 'mine.json').catch((error: unknown) => error)
+    expect(problem).toBeInstanceOf(FileError)
+    return (problem as FileError).message
+  }
+
+  test.each([
+    ['invalid JSON', () => '{"faultline": 1, "runs": [', /“mine\.json” is damaged/],
+    ['newer version', (file) => ({ ...file, faultline: 3 }), /newer Faultline \(format 3\).*Reload/],
+    ['no runs', (file) => ({ ...file, runs: [] }), /At runs it has a list of 0/],
+    ['missing moment', (file) => void delete file['moment'], /At moment it has nothing/],
+    ['unknown field', (file) => ({ ...file, extra: 1 }), /At extra it has the unknown field/],
+    ['invalid answer', (file) => void (file['answers'] = [{ stop: 'Well?', given: -1 }]), /At answers\[0\]\.given/],
+    ['pruned run shown', (file) => ({ ...file, shown: 2 }), /At shown it has 2/],
+    ['unknown preset', (file) => ({ ...file, origin: 'Z99' }), /At origin\S* it has "Z99"/],
+    ['parent after its child', (file) => void (file['runs'][1].parent = 1), /At runs\[1\]\.parent it has 1; expected/],
+    [
+      'truncated link',
+      (file) => void (file['runs'][1].plays = file['runs'][1].plays.slice(0, -4)),
+      /At runs\[1\]\.plays it has a link that does not work: The link is cut short/,
+    ],
+    [
+      'invalid scenario',
+      (file) => void (file['runs'][1].plays = { ...sampleScenario, nodes: -1 }),
+      /At runs\[1\]\.plays\.nodes it has -1; expected a whole number/,
+    ],
+    [
+      'unknown protocol',
+      (file) => void (file['runs'][1].plays = { ...sampleScenario, protocol: 'paxi' }),
+      /At runs\[1\]\S* it has "paxi"/,
+    ],
+    ['excessive nesting', () => `{"faultline":${'['.repeat(100_000)}`, /damaged/],
+  ] as readonly (readonly [string, (file: Record<string, any>) => unknown, RegExp])[])(
+    '%s: reports a specific error',
+    async (_, change, expected) => expect(await getErrorMessage(change)()).toMatch(expected),
+  )
+
+  test('clamps a moment beyond the end of the run', async () => {
+    const file = serializeWorkspace(await createEditedWorkspace())
+    const far = { ...file, moment: { at: Number.MAX_SAFE_INTEGER } }
+    const { player } = await restoreWorkspace(far, 'far')
+    expect(player.getState().at).toBe(player.run().plan.endsAt)
+  })
+})
+
+test.each([
+  ['{"faultline":1}', true],
+  [' {"faultline": 1, "cut', true],
+  [JSON.stringify(sampleScenario), true],
+  ['{"id":"h","model":"register","ops":[]}', false],
+  ['{"id":"a","ops":[]}\n{"id":"b","ops":[]}', false],
+  ['[{:process 0, :type :invoke, :f :read}]', false],
+  ['INFO  jepsen.util - 0 :invoke :write 1', false],
+  ['', false],
+])('detects whether %s is a workspace or scenario: %s', (content, expected) =>
+  expect(isWorkspaceOrScenario(content)).toBe(expected),
+)
+
+describe('unsaved changes', () => {
+  test('does not count viewing a preset as a change', async () => {
+    const workspace = await openPreset('F1')
+    workspace.player.seek(1_000_000)
+    expect(hasUserChanges(workspace)).toBe(false)
+    expect(hasUnsavedChanges(workspace)).toBe(false)
+  })
+
+  test('counts edits since the last save, but not seeking', async () => {
+    const workspace = await createEditedWorkspace()
+    expect(hasUnsavedChanges(workspace)).toBe(true)
+    markSaved(workspace)
+    expect(hasUnsavedChanges(workspace)).toBe(false)
+    workspace.player.seek(1_800_000)
+    expect(hasUnsavedChanges(workspace)).toBe(false)
+    workspace.player.rename(0, 'As it was')
+    expect(hasUnsavedChanges(workspace)).toBe(true)
+    workspace.player.undo()
+    expect(hasUnsavedChanges(workspace)).toBe(false)
+  })
+
+  test('treats a workspace as unsaved after markSaved with no runs', async () => {
+    const workspace = await roundTrip(await createEditedWorkspace())
+    expect(hasUnsavedChanges(workspace)).toBe(false)
+    markSaved(workspace, [])
+    expect(hasUnsavedChanges(workspace)).toBe(true)
+  })
+})

@@ -1,0 +1,93 @@
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { Scenario } from '../../core/engine/scenario.ts'
+import { toStandaloneScenario } from '../../core/engine/parse-scenario.ts'
+import { toPortableRun } from '../../runtime/player/stops.ts'
+import { LinkError } from '../../runtime/share-link/error.ts'
+import { createShareLink } from '../../runtime/share-link/share-run.ts'
+import type { RunEntry, RunSource } from '../../runtime/player/run-list.ts'
+import type { Run } from '../../runtime/run.ts'
+import { toLinkMoment } from '../../ui/state/link-moment.ts'
+import { runTimeSliced } from '../../ui/state/time-slicing.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import type { SavedOrigin, SavedRun, WorkspaceFile } from './workspace-file.ts'
+import { ignoreScenarioError } from '../../core/engine/errors.ts'
+
+export function serializeWorkspace(workspace: Workspace): WorkspaceFile {
+  const { runs, shown, moment } = workspace.player.getState()
+  const indexById = new Map(runs.map(({ id }, index) => [id, index]))
+  return {
+    faultline: 1,
+    origin: toSavedOrigin(workspace),
+    runs: runs.map((entry) => serializeRun(entry, workspace, indexById)),
+    shown,
+    moment: toLinkMoment(workspace.player.run().timeline, moment),
+  }
+}
+
+/** Runs `serializeWorkspace` in time slices, because computing a program's checksums can be slow. */
+export async function serializeWorkspaceAsync(workspace: Workspace): Promise<WorkspaceFile> {
+  let file: WorkspaceFile | undefined
+  await runTimeSliced(() => (file = serializeWorkspace(workspace)) !== undefined)
+  return file as WorkspaceFile
+}
+
+const toSavedOrigin = ({ origin, isPreset }: Pick<RunSource, 'origin' | 'isPreset'>): SavedOrigin =>
+  isPreset ? origin.id : origin
+
+function serializeRun(entry: RunEntry, workspace: Workspace, indexById: ReadonlyMap<string, number>): SavedRun {
+  const { run, variant, source, kind, title, name, parent, forkedAt, isHidden, frontier } = entry
+  const parentIndex = parent === undefined ? undefined : indexById.get(parent)
+  return {
+    plays: toLinkOrScenario(run, source ?? workspace, variant),
+    ...(variant !== undefined && { variant }),
+    ...(source && { source: toSavedOrigin(source) }),
+    ...(kind && { kind }),
+    ...(title !== undefined && { title }),
+    ...(name !== '' && { name }),
+    ...(parentIndex !== undefined && { parent: parentIndex }),
+    ...(forkedAt !== undefined && { forkedAt }),
+    ...(isHidden && { isPruned: isHidden }),
+    seen: toLinkMoment(run.timeline, frontier),
+  }
+}
+
+/** Returns a run's share link, or its scenario if too large. Memoized, because the checksum needs the full run. */
+const toLinkOrScenario = memoizeWeak(
+  (run: Run, source: Pick<RunSource, 'origin' | 'isPreset'>, variant: string | undefined): string | Scenario =>
+    tryCreateLink(run, source, variant) ?? toStandaloneScenario(toPortableRun(run), source.isPreset),
+)
+
+/** Returns a run's share link, or `undefined` if the run is too large for one. */
+function tryCreateLink(
+  run: Run,
+  { origin, isPreset }: Pick<RunSource, 'origin' | 'isPreset'>,
+  variant: string | undefined,
+): string | undefined {
+  const { protocol } = run.plan
+  const checksum = ignoreScenarioError(() => run.timeline.checksum())
+  // A run over its step budget has no checksum but must still be saved. Protocol version 1 skips the check.
+  const fingerprint = {
+    protocolVersion: checksum === undefined ? 1 : protocol.version,
+    checksum: checksum ?? 'AAAA',
+  }
+  const shared = {
+    origin,
+    isPreset,
+    ...(variant !== undefined && { variant }),
+    ...toPortableRun(run),
+    ...fingerprint,
+  }
+  try {
+    return createShareLink(shared, protocol)
+  } catch (error) {
+    if (!(error instanceof LinkError)) throw error
+    return undefined
+  }
+}
+
+/** Compares origins, runs and run names, ignoring playback positions. */
+export const isSameWorkspaceFile = (a: WorkspaceFile, b: WorkspaceFile): boolean =>
+  comparisonKey(a) === comparisonKey(b)
+
+const comparisonKey = ({ origin, runs }: WorkspaceFile): string =>
+  JSON.stringify([origin, runs.map((run) => ({ ...run, seen: undefined }))])

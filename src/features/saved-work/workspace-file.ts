@@ -1,0 +1,170 @@
+import * as v from 'valibot'
+import { inputLimits } from '../../core/engine/input-limits.ts'
+import { isRecord, ScenarioError, formatValue } from '../../core/engine/errors.ts'
+import { parseWithSchema } from '../../core/engine/parse-scenario.ts'
+import { scenarioSchema, type Scenario } from '../../core/engine/scenario.ts'
+import {
+  objectSchema,
+  booleanSchema,
+  linkTextSchema,
+  listSchema,
+  textSchema,
+  boundedTextSchema,
+  integerRangeSchema,
+  type DeepReadonly,
+} from '../../core/engine/schema.ts'
+import { isJsonTooDeep } from '../../core/history-formats/json-scanner.ts'
+import { FileError } from './file-error.ts'
+import { strings } from './strings.ts'
+import type { StopAnswer } from '../../runtime/player/session.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+
+/**
+ * The JSON format of a saved workspace, in IndexedDB and in files: `{ "faultline": 1, … }`. A run is stored as a share
+ * link, whose format is stable, or as a full scenario if it does not fit in a link.
+ */
+
+/** Version 2 adds answers. Files without answers are still written as version 1, for older readers. */
+const LATEST_VERSION = 2
+const MAX_RUNS = 1000
+
+/** The id of a built-in scenario, or a full scenario. */
+const originSchema = v.lazy((input) => (typeof input === 'string' ? textSchema : scenarioSchema))
+/** A share link's hash, or the full scenario of the run. */
+const playsSchema = v.lazy((input) => (typeof input === 'string' ? linkTextSchema : scenarioSchema))
+
+const naturalSchema = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
+/** `at` is in µs. `steps` counts the steps taken at that instant, and is omitted if all were taken. */
+const momentSchema = objectSchema({ at: naturalSchema, steps: v.optional(naturalSchema) })
+
+const runSchema = objectSchema({
+  plays: playsSchema,
+  /** The variant of the origin scenario that this run is based on. */
+  variant: v.optional(textSchema),
+  /** This run's origin, if it differs from the workspace's. */
+  source: v.optional(originSchema),
+  kind: v.optional(v.picklist(['attempt', 'solution', 'fix'], '"attempt", "solution" or "fix"')),
+  title: v.optional(textSchema),
+  name: v.optional(textSchema),
+  /** The index of the run that this one was forked from. `forkedAt` is the time of the fork in µs. */
+  parent: v.optional(naturalSchema),
+  forkedAt: v.optional(naturalSchema),
+  isPruned: v.optional(booleanSchema),
+  /** The furthest moment that has been played. */
+  seen: momentSchema,
+})
+
+const answerSchema = objectSchema({
+  /** The stop's caption and question, on one line each. */
+  stop: boundedTextSchema(2 * inputLimits.paragraphChars + 1),
+  /** The index of the chosen option, or `skip`. */
+  given: v.union([naturalSchema, v.literal('skip')], 'a number from 0 or "skip"'),
+})
+
+const workspaceSchema = objectSchema({
+  faultline: v.picklist([1, LATEST_VERSION], `1 or ${LATEST_VERSION}, the version of the format`),
+  name: v.optional(textSchema),
+  origin: originSchema,
+  /** Ordered by run letter: A, B, … */
+  runs: listSchema(runSchema),
+  /** The index of the displayed run. */
+  shown: naturalSchema,
+  moment: momentSchema,
+  answers: v.optional(listSchema(answerSchema)),
+})
+
+export type WorkspaceFile = DeepReadonly<v.InferOutput<typeof workspaceSchema>>
+export type SavedRun = WorkspaceFile['runs'][number]
+export type SavedOrigin = string | Scenario
+
+/** Parses the text of a saved workspace or a scenario file. Throws `FileError`. */
+export function parseWorkspaceOrScenario(content: string, fileName: string): WorkspaceFile | Scenario {
+  const json = parseJsonFile(content, fileName)
+  return isRecord(json) && 'faultline' in json
+    ? parseWorkspaceFile(json, fileName)
+    : withFileErrors(fileName, () => parseWithSchema(scenarioSchema, json, ''))
+}
+
+export function parseJsonFile(content: string, fileName: string): unknown {
+  const json = tryParseJson(content)
+  if (json === undefined) throw new FileError(strings.notJson({ file: fileName }))
+  return json
+}
+
+/** Validates a saved workspace from IndexedDB or a file. Throws `FileError`. */
+export function parseWorkspaceFile(json: unknown, fileName: string): WorkspaceFile {
+  const version = isRecord(json) ? json['faultline'] : undefined
+  if (typeof version === 'number' && version > LATEST_VERSION) {
+    throw new FileError(strings.newerFile({ file: fileName, found: version, newest: LATEST_VERSION }))
+  }
+  return withFileErrors(fileName, () => {
+    const saved = parseWithSchema(workspaceSchema, json, '', inputLimits.linkChars)
+    validateRunIndexes(saved)
+    return saved
+  })
+}
+
+function withFileErrors<Result>(file: string, parse: () => Result): Result {
+  try {
+    return parse()
+  } catch (error) {
+    throw toFileError(file, error)
+  }
+}
+
+/** Converts a `ScenarioError` to a `FileError`. `basePath` is the scenario's JSON path in the file. */
+export function toFileError(file: string, error: unknown, basePath = ''): unknown {
+  if (!(error instanceof ScenarioError)) return error
+  const { path, found, expected } = error
+  const fullPath = [basePath, path].filter((part) => part !== '').join('.') || strings.rootPath()
+  return new FileError(strings.invalidFile({ file, place: fullPath, found, expected }))
+}
+
+function validateRunIndexes({ runs, shown: shownIndex }: WorkspaceFile): void {
+  if (runs.length === 0 || runs.length > MAX_RUNS) {
+    throw new ScenarioError('runs', `a list of ${runs.length}`, `1 to ${MAX_RUNS} runs`)
+  }
+  for (const [i, { parent = -1 }] of runs.entries()) {
+    if (parent >= i) throw new ScenarioError(`runs[${i}].parent`, formatValue(parent), 'the place of an earlier run')
+  }
+  const found = runs[shownIndex]
+  if (!found || found.isPruned) {
+    throw new ScenarioError('shown', formatValue(shownIndex), 'the place of a run that is not pruned')
+  }
+}
+
+function tryParseJson(content: string): unknown {
+  try {
+    return isJsonTooDeep(content) ? undefined : JSON.parse(content.replace(/^\uFEFF/, ''))
+  } catch {
+    return undefined
+  }
+}
+
+/** Detects a lecture file, even an invalid one. */
+export function isLectureFile(content: string): boolean {
+  if (/^\uFEFF?\s*\{\s*"lecture"/.test(content)) return true
+  const json = tryParseJson(content)
+  return isRecord(json) && 'lecture' in json && 'parts' in json
+}
+
+/** Detects a workspace or scenario file, even an invalid one, as opposed to a history file. */
+export function isWorkspaceOrScenario(content: string): boolean {
+  if (/^\uFEFF?\s*\{\s*"faultline"/.test(content)) return true
+  const json = tryParseJson(content)
+  return isRecord(json) && !('ops' in json) && ('faultline' in json || 'protocol' in json || 'script' in json)
+}
+
+/** Returns true if the learner answered at least one question instead of skipping it. */
+export const hasPredictions = ({ player }: Workspace): boolean =>
+  [...player.session().answers.values()].some((answer) => answer !== 'skip')
+
+/** Adds the learner's answers to an autosave. Named saves and files omit them, because others may see those. */
+export const withSavedAnswers = (file: WorkspaceFile, { player }: Workspace): WorkspaceFile => ({
+  ...file,
+  faultline: 2,
+  answers: [...player.session().answers].map(([stop, given]) => ({ stop, given })),
+})
+
+export const getSavedAnswers = ({ answers = [] }: WorkspaceFile): ReadonlyMap<string, StopAnswer> =>
+  new Map(answers.map(({ stop, given }) => [stop, given]))
