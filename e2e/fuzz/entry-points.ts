@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createHash } from 'node:crypto'
 import { HistoryCheckSession } from '../../src/features/history-checker/check-session.ts'
-import { readText as readTyped } from '../../src/features/scenario-editor/text/read.ts'
-import { hintIn } from '../../src/features/scenario-editor/text/hint.ts'
+import { parseScenarioText as readTyped } from '../../src/features/scenario-editor/text/parse-scenario.ts'
+import { findScenarioWarning } from '../../src/features/scenario-editor/text/warnings.ts'
 import { readLectureFile } from '../../src/features/lecture/lecture-file.ts'
 import { loadPartScenario } from '../../src/features/lecture/part-info.ts'
 import { isLectureFile, isWorkspaceOrScenario } from '../../src/features/saved-work/workspace-file.ts'
@@ -367,7 +367,7 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
       await breathe()
       if ('problem' in read) return read.problem.message
       const { scenario } = read
-      const hint = hintIn(text, scenario, await loadProtocolFor(scenario))
+      const hint = findScenarioWarning(text, scenario, await loadProtocolFor(scenario))
       return hint?.message ?? 'read'
     },
   },

@@ -28,7 +28,7 @@ const SubmitToRoom = lazyComponent<'SubmitToRoom', { link: string }>(
 const RoomPanel = lazyComponent(() => import('../../features/classroom/lecturer/RoomPanel.tsx'), 'RoomPanel')
 const Marks = lazyComponent(() => import('../../features/classroom/lecturer/GradesDialog.tsx'), 'GradesDialog')
 const SavedPanel = lazyComponent(() => import('../../features/saved-work/SavedWorkPanel.tsx'), 'SavedWorkPanel')
-const Builder = lazyComponent(() => import('../../features/scenario-editor/Builder.tsx'), 'Builder')
+const Builder = lazyComponent(() => import('../../features/scenario-editor/ScenarioEditor.tsx'), 'ScenarioEditor')
 const LiteraturePage = lazyComponent(() => import('../../features/validation/ValidationPage.tsx'), 'ValidationPage')
 const Help = lazyComponent(() => import('../../features/shortcuts/Help.tsx'), 'Help')
 

@@ -7,7 +7,7 @@ import { decodeLecture } from '../../runtime/share-link/lecture-link.ts'
 import { createShareLink, openShareLink } from '../../runtime/share-link/share-run.ts'
 import { MAX_QR_URL_BYTES } from './encode.ts'
 import { createLecturePartLink } from './shorten-link.ts'
-import { fresh } from '../scenario-editor/begin.ts'
+import { createDraft } from '../scenario-editor/open-draft.ts'
 
 const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const safeMode = await loadScenario('E3')
@@ -31,7 +31,7 @@ test('a part link keeps the exercise and drops the speaker note', () => {
 
 test.each<[string, Scenario, boolean]>([
   ['a library scenario', safeMode, true],
-  ['a custom scenario', fresh(protocol).scenario, false],
+  ['a custom scenario', createDraft(protocol).scenario, false],
 ])('drops overlong stops from %s, which can still be graded', async (...args) => {
   const [, origin, isPreset] = args
   const script = [pause, ...origin.script]

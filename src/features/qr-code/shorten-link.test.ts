@@ -7,7 +7,7 @@ import { Run } from '../../runtime/run.ts'
 import { openPreset, openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
 import { MAX_QR_URL_BYTES, utf8ByteLength } from './encode.ts'
 import { withoutCustomStops, withoutUserEdits } from './shorten-link.ts'
-import { fresh } from '../scenario-editor/begin.ts'
+import { createDraft } from '../scenario-editor/open-draft.ts'
 
 const stops: readonly Stop[] = ['one', 'two', 'three'].map((name, i) => ({
   when: 500 * i,
@@ -38,7 +38,7 @@ test('withoutCustomStops keeps the run and the moment, and fits in a QR code', a
 
 test('withoutCustomStops removes all stops from a custom scenario', async () => {
   const raft = await loadProtocol('raft')
-  const scenario = { ...fresh(raft).scenario, stops }
+  const scenario = { ...createDraft(raft).scenario, stops }
   const player = createPlayer({ run: Run.create(scenario, raft), at: 500_000 })
   player.intervene({ do: 'crash', node: 'n2' })
   const workspace: Workspace = { origin: scenario, isPreset: false, protocol: raft, player }

@@ -2,163 +2,163 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { ScenarioError } from '../../core/engine/errors.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { chooseProtocol, goOnWith, open as openBuilder, startAnew, keepDrafts } from './begin.ts'
-import { edit, redo, undo, useDraft, type Draft } from './draft.ts'
+import { setDraftProtocol, resumeDraft, openDraft, startNewDraft, autosaveDrafts } from './open-draft.ts'
+import { editDraft, redoDraft, undoDraft, useDraft, type ScenarioDraft } from './draft.ts'
 import { addServer as withServer, moveNode } from './edits/nodes.ts'
-import { type, writeAnew } from './run-draft.ts'
+import { setDraftText, resetDraftText } from './run-draft.ts'
 
-/** Nothing that was built is lost: not by a step back, a mistake in the text, a reload, or a browser that keeps nothing. */
+/** Tests that a draft survives undo, invalid text, a reload and blocked storage. */
 
-const kept = new Map<string, string>()
+const stored = new Map<string, string>()
 const storage = {
-  getItem: (key: string) => kept.get(key) ?? null,
-  setItem: (key: string, value: string) => void kept.set(key, value),
+  getItem: (key: string) => stored.get(key) ?? null,
+  setItem: (key: string, value: string) => void stored.set(key, value),
 }
 const raft = await loadProtocol('raft')
-let stopKeeping = () => {}
+let stopAutosave = () => {}
 
-/** As on a page that has just been opened. */
-async function open(onStage?: Scenario): Promise<void> {
-  stopKeeping()
+/** Simulates a page reload. */
+async function reload(onStage?: Scenario): Promise<void> {
+  stopAutosave()
   useDraft.setState(useDraft.getInitialState(), true)
-  await openBuilder(raft, onStage)
-  stopKeeping = keepDrafts()
+  await openDraft(raft, onStage)
+  stopAutosave = autosaveDrafts()
 }
 
 beforeEach(() => {
-  kept.clear()
+  stored.clear()
   vi.stubGlobal('localStorage', storage)
-  return open()
+  return reload()
 })
 afterEach(() => {
-  stopKeeping()
+  stopAutosave()
   vi.unstubAllGlobals()
 })
 
-function present(): Draft {
-  const { present: now } = useDraft.getState()
-  if (!now) throw new Error('Something is always being built')
-  return now
+function present(): ScenarioDraft {
+  const { present: draft } = useDraft.getState()
+  if (!draft) throw new Error('Expected a draft')
+  return draft
 }
 const servers = () => [present().scenario.nodes].flat().length
-const addServer = () => edit((scenario) => withServer(scenario, [0.5, 0.5]))
-const moveTo = (x: number) => edit((scenario) => moveNode(scenario, 'n1', [x, 0.5]), 'move n1')
+const addServer = () => editDraft((scenario) => withServer(scenario, [0.5, 0.5]))
+const moveTo = (x: number) => editDraft((scenario) => moveNode(scenario, 'n1', [x, 0.5]), 'move n1')
 
-describe('steps', () => {
-  test('go back and forth, and those of one stroke as one', () => {
+describe('undo and redo', () => {
+  test('treat consecutive edits of one undo group as a single step', () => {
     const first = present().scenario
     for (const x of [0.1, 0.2, 0.3]) moveTo(x)
     addServer()
-    undo()
+    undoDraft()
     expect(present().scenario.nodes).toMatchObject([{ at: [0.3, 0.5] }, {}, {}])
-    undo()
+    undoDraft()
     expect(present().scenario).toBe(first)
-    undo()
-    redo()
-    redo()
-    redo()
+    undoDraft()
+    redoDraft()
+    redoDraft()
+    redoDraft()
     expect(servers()).toBe(4)
   })
 
-  test('what no scenario can have is refused, and changes nothing', () => {
+  test('ignore an invalid edit, which throws and changes nothing', () => {
     const before = present()
-    expect(() => edit((scenario) => ({ ...scenario, endMs: 0 }))).toThrow(ScenarioError)
+    expect(() => editDraft((scenario) => ({ ...scenario, endMs: 0 }))).toThrow(ScenarioError)
     expect(present()).toBe(before)
     expect(useDraft.getState().past).toEqual([])
   })
 
-  test('anew, and another protocol, are steps too', async () => {
+  test('cover starting a new draft and changing the protocol', async () => {
     addServer()
-    startAnew()
+    startNewDraft()
     expect(servers()).toBe(3)
-    await chooseProtocol('primary-backup')
+    await setDraftProtocol('primary-backup')
     expect(present().protocol.id).toBe('primary-backup')
-    undo()
-    undo()
+    undoDraft()
+    undoDraft()
     expect([servers(), present().protocol.id]).toEqual([4, 'raft'])
   })
 })
 
-describe('the text', () => {
-  const inText = (scenario: object) => JSON.stringify(scenario)
+describe('draft text', () => {
+  const toJson = (scenario: object) => JSON.stringify(scenario)
 
-  test('is the draft as soon as it can run', async () => {
-    await type(inText({ ...present().scenario, title: 'Typed', protocol: 'primary-backup' }))
+  test('replaces the scenario as soon as it is valid', async () => {
+    await setDraftText(toJson({ ...present().scenario, title: 'Typed', protocol: 'primary-backup' }))
     expect(present()).toMatchObject({ scenario: { title: 'Typed' }, protocol: { id: 'primary-backup' } })
   })
 
-  test('with a mistake it stays, while hands go on with what was last without one', async () => {
-    const wrong = inText({ ...present().scenario, seed: 'one' })
-    await type(wrong)
+  test('is kept if invalid, while board edits apply to the last valid scenario', async () => {
+    const invalid = toJson({ ...present().scenario, seed: 'one' })
+    await setDraftText(invalid)
     addServer()
-    expect(present()).toMatchObject({ text: wrong, problem: { path: 'seed' } })
+    expect(present()).toMatchObject({ text: invalid, problem: { path: 'seed' } })
     expect(servers()).toBe(4)
-    writeAnew()
+    resetDraftText()
     expect(present()).toMatchObject({ text: null, problem: null })
-    undo()
-    expect(present().text).toBe(wrong)
+    undoDraft()
+    expect(present().text).toBe(invalid)
   })
 
-  test('without one it is what hands have made of it', async () => {
-    await type(inText(present().scenario))
+  test('is regenerated after a board edit if it was valid', async () => {
+    await setDraftText(toJson(present().scenario))
     expect(present().text).not.toBeNull()
     addServer()
     expect(present().text).toBeNull()
   })
 })
 
-const offered = () => useDraft.getState().earlier
-const goOnWithLast = () => offered().slice(0, 1).forEach(goOnWith)
+const otherDrafts = () => useDraft.getState().otherDrafts
+const resumeLatest = () => otherDrafts().slice(0, 1).forEach(resumeDraft)
 
-describe('what is kept', () => {
-  test('is offered beside a new cluster, with a text and its mistake', async () => {
+describe('saved drafts', () => {
+  test('are offered after a reload, including invalid text and its error', async () => {
     addServer()
-    await type('{ "v": 1 ')
-    await open()
+    await setDraftText('{ "v": 1 ')
+    await reload()
     expect(servers()).toBe(3)
-    goOnWithLast()
+    resumeLatest()
     expect(servers()).toBe(4)
     expect(present()).toMatchObject({ text: '{ "v": 1 ', problem: { line: 1 } })
   })
 
-  test('is gone on with as long as it is on the stage, or was never run', async () => {
+  test('are resumed if they are on the stage or have not been run', async () => {
     addServer()
     const { scenario } = present()
-    await openBuilder(raft, scenario)
+    await openDraft(raft, scenario)
     expect(servers()).toBe(4)
-    await open(structuredClone(scenario))
+    await reload(structuredClone(scenario))
     expect(servers()).toBe(4)
   })
 
-  test('is not lost to what is built instead, but a cluster in which nothing was built is nothing to keep', async () => {
+  test('accumulate across reloads, except untouched ones', async () => {
     addServer()
     addServer()
-    await open()
-    await open()
+    await reload()
+    await reload()
     addServer()
-    await open()
-    expect(offered().map(({ scenario }) => [scenario.nodes].flat().length)).toEqual([4, 5])
-    goOnWithLast()
-    startAnew()
-    expect([servers(), offered().length]).toEqual([3, 2])
+    await reload()
+    expect(otherDrafts().map(({ scenario }) => [scenario.nodes].flat().length)).toEqual([4, 5])
+    resumeLatest()
+    startNewDraft()
+    expect([servers(), otherDrafts().length]).toEqual([3, 2])
   })
 
   test.each(['', '{', '7', 'null', '{"scenario":7}', '{"scenario":{"v":2}}'])(
-    'damaged, it is as if nothing were: %s',
+    'are ignored if the stored value is corrupt: %s',
     async (text) => {
       addServer()
-      kept.set('faultline.draft', text)
-      await open()
-      expect([servers(), offered()]).toEqual([3, []])
+      stored.set('faultline.draft', text)
+      await reload()
+      expect([servers(), otherDrafts()]).toEqual([3, []])
     },
   )
 
-  test('where nothing may be kept the draft lasts as long as the page', async () => {
+  test('stay in memory if storage is blocked', async () => {
     const forbidden = () => {
       throw new DOMException('denied', 'SecurityError')
     }
     vi.stubGlobal('localStorage', { getItem: forbidden, setItem: forbidden })
-    await open()
+    await reload()
     addServer()
     expect(servers()).toBe(4)
   })

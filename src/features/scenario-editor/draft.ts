@@ -3,99 +3,99 @@ import type { Protocol } from '../../core/engine/protocol.ts'
 import { assertXmlSafeText } from '../../core/engine/xml-safe-text.ts'
 import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import type { TextProblem } from './text/read.ts'
+import type { ScenarioTextProblem } from './text/parse-scenario.ts'
 import { ScenarioError } from '../../core/engine/errors.ts'
 import { translate } from '../../lib/i18n.ts'
-import { done, refuse } from './state.ts'
+import { finishEdit, showEditError } from './editor-store.ts'
 import { strings } from './strings.ts'
 
-/** What is being built, always a scenario that can run. */
-export interface Draft {
+/** The scenario being edited. `scenario` is always valid, even while `text` is not. */
+export interface ScenarioDraft {
   readonly scenario: Scenario
   readonly protocol: Protocol
-  /** As it was typed, mistakes and all; null: nothing is typed that the scenario does not say. */
+  /** The JSON text as typed, including errors, or `null` if the text is generated from `scenario`. */
   readonly text: string | null
-  /** Of the text: then the scenario is what it said last without a mistake, or what hands have made since. */
-  readonly problem: TextProblem | null
-  /** Acts of one kind in a row, such as the steps of a node that is moved by keys, are taken back as one. */
-  readonly stroke?: string
+  /** The error in `text`. While set, `scenario` is the last valid version plus any later board edits. */
+  readonly problem: ScenarioTextProblem | null
+  /** Consecutive edits in the same group, such as arrow-key moves of one node, are undone together. */
+  readonly undoGroup?: string
 }
 
-interface Drafting {
-  /** Null until something is begun. */
-  readonly present: Draft | null
-  /** Newest last. */
-  readonly past: readonly Draft[]
-  /** What was taken back last is last. */
-  readonly future: readonly Draft[]
-  /** Other clusters than the present one, latest first. */
-  readonly earlier: readonly Draft[]
+interface DraftStore {
+  /** The current draft, or `null` before the editor is first opened. */
+  readonly present: ScenarioDraft | null
+  /** The undo stack, newest last. */
+  readonly past: readonly ScenarioDraft[]
+  /** The redo stack, most recently undone last. */
+  readonly future: readonly ScenarioDraft[]
+  /** Drafts of other clusters, newest first. */
+  readonly otherDrafts: readonly ScenarioDraft[]
 }
 
-/** More steps back than anybody remembers. */
-const PAST_MAX = 200
+const MAX_UNDO_STEPS = 200
 
-export const useDraft = create<Drafting>()(() => ({ present: null, past: [], future: [], earlier: [] }))
+export const useDraft = create<DraftStore>()(() => ({ present: null, past: [], future: [], otherDrafts: [] }))
 
 const { getState, setState } = useDraft
 
-/** Another draft in place of the present one, which can be had back. */
-export function begin(next: Draft): void {
+/** Replaces the current draft as an undoable step. */
+export function pushDraft(next: ScenarioDraft): void {
   setState(({ present, past }) => {
-    const isSameStroke = next.stroke !== undefined && next.stroke === present?.stroke
-    const before = present === null || isSameStroke ? past : [...past, present].slice(-PAST_MAX)
+    const isSameGroup = next.undoGroup !== undefined && next.undoGroup === present?.undoGroup
+    const before = present === null || isSameGroup ? past : [...past, present].slice(-MAX_UNDO_STEPS)
     return { present: next, past: before, future: [] }
   })
 }
 
-/** Changes the scenario by hand. Throws a `ScenarioError` for what no scenario can have, and has changed nothing then. */
-export function edit(how: (scenario: Scenario, protocol: Protocol) => Scenario, stroke?: string): void {
+/** Applies `update` to the draft's scenario. Throws `ScenarioError` and changes nothing if the result is invalid. */
+export function editDraft(update: (scenario: Scenario, protocol: Protocol) => Scenario, undoGroup?: string): void {
   const { present } = getState()
   if (!present) return
   const { scenario, protocol, text, problem } = present
-  const next = how(scenario, protocol)
+  const next = update(scenario, protocol)
   if (next === scenario) return
   assertXmlSafeText(next)
   createPlan(next, protocol)
-  // A text with a mistake is not lost by what is done elsewhere.
-  const kept = problem ? text : null
-  begin({ scenario: next, protocol, text: kept, problem, ...(stroke !== undefined && { stroke }) })
+  // Keep invalid text, so that an edit on the board does not discard it.
+  const keptText = problem ? text : null
+  pushDraft({ scenario: next, protocol, text: keptText, problem, ...(undoGroup !== undefined && { undoGroup }) })
 }
 
-export function undo(): void {
+export function undoDraft(): void {
   setState(({ present, past, future }) => {
     const last = past.at(-1)
     return present && last ? { present: last, past: past.slice(0, -1), future: [...future, present] } : {}
   })
 }
 
-export function redo(): void {
+export function redoDraft(): void {
   setState(({ present, past, future }) => {
     const next = future.at(-1)
     return present && next ? { present: next, past: [...past, present], future: future.slice(0, -1) } : {}
   })
 }
 
-/** What is wrong, in a sentence with its place. Throws whatever is not the scenario's fault. */
-export function wordsFor(error: unknown): string {
+/** Formats a `ScenarioError` with its path. Rethrows any other error. */
+export function describeScenarioError(error: unknown): string {
   if (!(error instanceof ScenarioError)) throw error
   const { path, found, expected } = error
-  return strings.wrong({
+  return strings.invalidValue({
     place: path || strings.scenario(),
     found: translate(found),
     expected: translate(expected),
   })
 }
 
-/**
- * Everything that hands do to the draft goes through here. What no scenario can have is said in words, and nothing has happened.
- * `said`: what was done. Acts with the same `stroke` in a row are taken back as one.
- */
-export function change(how: (scenario: Scenario, protocol: Protocol) => Scenario, said = '', stroke?: string): void {
+/** Applies a board or form edit to the draft and announces it. Shows an error instead if the result is invalid. */
+export function applyEdit(
+  update: (scenario: Scenario, protocol: Protocol) => Scenario,
+  announcement = '',
+  undoGroup?: string,
+): void {
   try {
-    edit(how, stroke)
-    done(said)
+    editDraft(update, undoGroup)
+    finishEdit(announcement)
   } catch (error) {
-    refuse(wordsFor(error))
+    showEditError(describeScenarioError(error))
   }
 }

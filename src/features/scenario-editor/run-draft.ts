@@ -4,85 +4,84 @@ import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
-import { wordsFor, useDraft, type Draft, begin } from './draft.ts'
-import { done, refuse, useBuilding } from './state.ts'
+import { describeScenarioError, useDraft, type ScenarioDraft, pushDraft } from './draft.ts'
+import { finishEdit, showEditError, useScenarioEditor } from './editor-store.ts'
 import { strings } from './strings.ts'
 import { createCustomWorkspace } from '../../ui/state/custom-workspace.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { readText } from './text/read.ts'
+import { parseScenarioText } from './text/parse-scenario.ts'
 
-const played = new WeakSet<Scenario>()
+const ranScenarios = new WeakSet<Scenario>()
 
-/** As it is now. */
-export const wasRun = ({ scenario }: Draft): boolean => played.has(scenario)
+/** Returns true if the draft has been run since its last edit. */
+export const wasDraftRun = ({ scenario }: ScenarioDraft): boolean => ranScenarios.has(scenario)
 
-/** The draft as a piece of work of its own, which plays at once. What cannot run is told with its place, and all stays as it is. */
-export async function runIt(opener: WorkspaceOpener): Promise<void> {
-  await reading
+/** Opens the draft in a new workspace and plays it. If it cannot run, shows the error and changes nothing. */
+export async function runDraft(opener: WorkspaceOpener): Promise<void> {
+  await pendingParse
   const { present } = useDraft.getState()
   if (!present) return
   const { problem } = present
-  const { tab } = useBuilding.getState()
+  const { tab } = useScenarioEditor.getState()
   if (tab === 'text' && problem) {
-    return refuse(strings.wrongText({ line: problem.line, problem: problem.message }))
+    return showEditError(strings.invalidText({ line: problem.line, problem: problem.message }))
   }
-  let work: Workspace
+  let workspace: Workspace
   try {
-    work = await createCustomWorkspace(present.scenario, present.protocol)
+    workspace = await createCustomWorkspace(present.scenario, present.protocol)
   } catch (error) {
-    if (!isAbortError(error)) refuse(wordsFor(error))
+    if (!isAbortError(error)) showEditError(describeScenarioError(error))
     return
   }
-  // As long as nothing is done to it, the draft has it all.
-  markSaved(work)
-  work.player.play()
-  played.add(present.scenario)
-  done()
+  // The draft already stores this scenario, so the workspace has nothing to save until it is edited.
+  markSaved(workspace)
+  workspace.player.play()
+  ranScenarios.add(present.scenario)
+  finishEdit()
   useUi.getState().openDrawer(null)
-  // Whoever has built a cluster goes on with what happens in it.
+  // The next step after building a cluster is to script it.
   useUi.getState().openTab('script')
   setCollapsibleOpen('stops', true)
-  await opener.workspace(() => Promise.resolve(work))
+  await opener.workspace(() => Promise.resolve(workspace))
 }
 
-/** The draft as text. What is typed is kept as it is; as soon as it is a scenario that can run, that is the draft. */
+const UNDO_GROUP = 'text'
+/** Parsing a long text takes longer than the time between keystrokes. */
+const PARSE_DEBOUNCE_MS = 150
 
-const STROKE = 'text'
-/** A long text takes longer to read than the next key is away. */
-const READ_AFTER_MS = 150
+/** Settles when the most recently typed text has been validated. */
+let pendingParse: Promise<void> = Promise.resolve()
 
-/** Settled as soon as it is known of what was typed last whether it can run. */
-let reading: Promise<void> = Promise.resolve()
-
-export function type(text: string): Promise<void> {
+/** Stores the text as typed. Once it parses as a valid scenario, that becomes the draft's scenario. */
+export function setDraftText(text: string): Promise<void> {
   const { present } = useDraft.getState()
-  if (!present) return reading
-  done()
-  begin({ ...present, text, stroke: STROKE })
-  reading = read(text)
-  return reading
+  if (!present) return pendingParse
+  finishEdit()
+  pushDraft({ ...present, text, undoGroup: UNDO_GROUP })
+  pendingParse = parseDraftText(text)
+  return pendingParse
 }
 
-async function read(text: string): Promise<void> {
-  // Undefined: something else has been typed or done meanwhile.
-  const present = () => {
+async function parseDraftText(text: string): Promise<void> {
+  // Returns `undefined` if a later edit has replaced this text.
+  const getUnchangedDraft = () => {
     const draft = useDraft.getState().present
     return draft?.text === text ? draft : undefined
   }
   await new Promise((resolve) => {
-    setTimeout(resolve, READ_AFTER_MS)
+    setTimeout(resolve, PARSE_DEBOUNCE_MS)
   })
-  if (!present()) return
-  const found = await readText(text)
-  const protocol = 'scenario' in found ? await loadProtocolFor(found.scenario) : undefined
-  const now = present()
-  if (!now) return
-  if ('problem' in found) begin({ ...now, problem: found.problem })
-  else if (protocol) begin({ scenario: found.scenario, protocol, text, problem: null, stroke: STROKE })
+  if (!getUnchangedDraft()) return
+  const parsed = await parseScenarioText(text)
+  const protocol = 'scenario' in parsed ? await loadProtocolFor(parsed.scenario) : undefined
+  const current = getUnchangedDraft()
+  if (!current) return
+  if ('problem' in parsed) pushDraft({ ...current, problem: parsed.problem })
+  else if (protocol) pushDraft({ scenario: parsed.scenario, protocol, text, problem: null, undoGroup: UNDO_GROUP })
 }
 
-/** Instead of a text with a mistake, what the board shows. */
-export function writeAnew(): void {
+/** Discards the typed text, so that it is regenerated from the last valid scenario. */
+export function resetDraftText(): void {
   const { present } = useDraft.getState()
-  if (present) begin({ scenario: present.scenario, protocol: present.protocol, text: null, problem: null })
+  if (present) pushDraft({ scenario: present.scenario, protocol: present.protocol, text: null, problem: null })
 }

@@ -10,9 +10,9 @@ import { gradeLink, replaySolution } from '../../runtime/exercise-grading/grade.
 import { createShareLink } from '../../runtime/share-link/share-run.ts'
 import { runToEnd } from '../../runtime/verdicts.ts'
 import { openSharedLink } from '../../ui/state/workspace.ts'
-import { hintIn } from '../scenario-editor/text/hint.ts'
-import { readText } from '../scenario-editor/text/read.ts'
-import { textOf } from '../scenario-editor/text/format-json.ts'
+import { findScenarioWarning } from '../scenario-editor/text/warnings.ts'
+import { parseScenarioText } from '../scenario-editor/text/parse-scenario.ts'
+import { prettyPrintJson } from '../scenario-editor/text/format-json.ts'
 import { serializeWorkspace } from '../saved-work/serialize.ts'
 import { openFileContent } from '../saved-work/deserialize.ts'
 
@@ -48,9 +48,9 @@ test('as a file, and as saved work with an act in it', async () => {
 })
 
 test('as the editor’s text, where a mistake in it is told with the program’s own line', async () => {
-  expect(await readText(textOf(scenario))).toMatchObject({ scenario: { program: { text } } })
-  expect(hintIn(textOf(scenario), scenario, protocol)).toBeNull()
-  expect(JSON.stringify(await readText(textOf(createProgramScenario('\n)'))))).toContain('line 2')
+  expect(await parseScenarioText(prettyPrintJson(scenario))).toMatchObject({ scenario: { program: { text } } })
+  expect(findScenarioWarning(prettyPrintJson(scenario), scenario, protocol)).toBeNull()
+  expect(JSON.stringify(await parseScenarioText(prettyPrintJson(createProgramScenario('\n)'))))).toContain('line 2')
 })
 
 test('handed in to an exercise, unless it is another program than the one that was given', async () => {

@@ -10,7 +10,7 @@ export function FreePlay() {
   const player = usePlayer()
   const openDrawer = useUi((ui) => ui.openDrawer)
   const build = async () => {
-    const { beginWith } = await import('../scenario-editor/begin.ts')
+    const { openDraftFromRun: beginWith } = await import('../scenario-editor/open-draft.ts')
     await beginWith(player.run(), false)
     openDrawer('build')
   }

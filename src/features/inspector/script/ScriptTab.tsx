@@ -46,7 +46,7 @@ export function ScriptTab() {
 /** Opens the scenario editor on a copy of the displayed run. */
 async function openScenarioEditor({ player, isPreset }: Workspace): Promise<void> {
   const { runs, shown } = player.getState()
-  const { beginWith: openDraftFromRun } = await import('../../scenario-editor/begin.ts')
+  const { openDraftFromRun } = await import('../../scenario-editor/open-draft.ts')
   await openDraftFromRun(player.run(), runs[shown]?.source?.isPreset ?? isPreset)
   useUi.getState().openDrawer('build')
 }

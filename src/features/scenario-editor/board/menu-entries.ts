@@ -3,92 +3,97 @@ import type { Plan } from '../../../core/engine/plan.ts'
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import type { MenuEntry } from '../../../ui/stage/menu/ContextMenu.tsx'
 import type { FormFieldSpec } from '../../../ui/stage/input/actions/menu-action.ts'
-import { change } from '../draft.ts'
-import { ownOf, setLink, strangersOf, usualDelay } from '../edits/links.ts'
-import { canRemove } from '../edits/nodes.ts'
+import { applyEdit } from '../draft.ts'
+import { getLinkOverrides, setLinkOverrides, getLinkableNodes, getDefaultLinkDelay } from '../edits/links.ts'
+import { canRemoveNode } from '../edits/nodes.ts'
 import { strings } from '../strings.ts'
-import type { Acts } from './commands.ts'
-import { useBuilding, type Pointed } from '../state.ts'
+import type { BoardCommands } from './commands.ts'
+import { useScenarioEditor, type BoardTarget } from '../editor-store.ts'
 
-/** What can be done to whatever was pointed at. */
-export function entriesFor(place: Pointed, plan: Plan, acts: Acts): readonly MenuEntry[] {
-  switch (place.kind) {
+export function getBoardMenuEntries(target: BoardTarget, plan: Plan, commands: BoardCommands): readonly MenuEntry[] {
+  switch (target.kind) {
     case 'node':
-      return nodeEntries(place.id, plan, acts)
+      return nodeEntries(target.id, plan, commands)
     case 'link':
-      return linkEntries(place.from, place.to, plan, acts)
+      return linkEntries(target.from, target.to, plan, commands)
     case 'ground':
       return [
-        { id: 'server', label: strings.serverHere(), onSelect: () => acts.add('server', place.at) },
-        { id: 'client', label: strings.clientHere(), onSelect: () => acts.add('client', place.at) },
+        { id: 'server', label: strings.serverHere(), onSelect: () => commands.add('server', target.at) },
+        { id: 'client', label: strings.clientHere(), onSelect: () => commands.add('client', target.at) },
       ]
   }
 }
 
-/** Whom it could be linked to. */
-export const linkEntriesOf = (id: NodeId, plan: Plan, acts: Acts): readonly MenuEntry[] =>
-  strangersOf(plan.scenario, id).map((other) => ({
+/** Returns a "Link to" entry for each node that `id` can still be linked to. */
+export const getLinkToEntries = (id: NodeId, plan: Plan, commands: BoardCommands): readonly MenuEntry[] =>
+  getLinkableNodes(plan.scenario, id).map((other) => ({
     id: `link-${other}`,
     label: strings.linkToNode({ node: getNodeName(plan, other) }),
-    onSelect: () => acts.link(id, other),
+    onSelect: () => commands.link(id, other),
   }))
 
-function nodeEntries(id: NodeId, plan: Plan, acts: Acts): readonly MenuEntry[] {
-  const choices = linkEntriesOf(id, plan, acts)
+function nodeEntries(id: NodeId, plan: Plan, commands: BoardCommands): readonly MenuEntry[] {
+  const choices = getLinkToEntries(id, plan, commands)
   return [
     ...(choices.length > 0 ? [{ id: 'link', label: strings.linkTo(), choices, onSelect: () => undefined }] : []),
-    { id: 'settings', label: strings.settingsOf(), onSelect: () => showSettings(id) },
-    ...(canRemove(plan.scenario, id)
-      ? [{ id: 'remove', label: strings.remove({ node: getNodeName(plan, id) }), onSelect: () => acts.remove(id) }]
+    { id: 'settings', label: strings.nodeSettings(), onSelect: () => showSettings(id) },
+    ...(canRemoveNode(plan.scenario, id)
+      ? [{ id: 'remove', label: strings.remove({ node: getNodeName(plan, id) }), onSelect: () => commands.remove(id) }]
       : []),
   ]
 }
 
-/** Once the menu is gone, and has given the focus back. */
+/** Selects the node and focuses its settings in the next frame, after the closing menu has restored the focus. */
 function showSettings(selected: NodeId): void {
-  useBuilding.setState({ selected })
+  useScenarioEditor.setState({ selected })
   requestAnimationFrame(() => document.querySelector<HTMLElement>('.builder-settings input')?.focus())
 }
 
-function linkEntries(a: NodeId, b: NodeId, plan: Plan, acts: Acts): readonly MenuEntry[] {
+function linkEntries(a: NodeId, b: NodeId, plan: Plan, commands: BoardCommands): readonly MenuEntry[] {
   const { scenario, nodes } = plan
-  const own = ownOf(scenario, a, b)
-  const usual = usualDelay(scenario, ...nodes.filter(({ id }) => id === a || id === b))
-  const usualLoss = scenario.network?.lossPct ?? 0
-  const [min, max] = own.delayMs ?? usual
-  const isOwn = own.delayMs !== undefined || own.lossPct !== undefined
-  const number = (name: string, label: string, value: number, unit: string, most?: number): FormFieldSpec => ({
+  const overrides = getLinkOverrides(scenario, a, b)
+  const defaultDelay = getDefaultLinkDelay(scenario, ...nodes.filter(({ id }) => id === a || id === b))
+  const defaultLoss = scenario.network?.lossPct ?? 0
+  const [min, max] = overrides.delayMs ?? defaultDelay
+  const hasOverrides = overrides.delayMs !== undefined || overrides.lossPct !== undefined
+  const numberField = (name: string, label: string, value: number, unit: string, limit?: number): FormFieldSpec => ({
     name,
     label,
     unit,
     kind: 'number',
     value,
     min: 0,
-    ...(most !== undefined && { max: most }),
+    ...(limit !== undefined && { max: limit }),
   })
   return [
     {
       id: 'own',
-      label: strings.ownDelay(),
+      label: strings.linkOverrides(),
       form: [
-        number('min', strings.delayFrom(), min, strings.ms()),
-        number('max', strings.delayTo(), max, strings.ms()),
-        number('loss', strings.loss(), own.lossPct ?? usualLoss, strings.percent(), 100),
+        numberField('min', strings.delayFrom(), min, strings.ms()),
+        numberField('max', strings.delayTo(), max, strings.ms()),
+        numberField('loss', strings.loss(), overrides.lossPct ?? defaultLoss, strings.percent(), 100),
       ],
-      onSelect(answers) {
-        const [least, most, lossPct] = [Number(answers['min']), Number(answers['max']), Number(answers['loss'])]
-        const delayMs = [Math.min(least, most), Math.max(least, most)] as const
-        change((before) =>
-          setLink(before, a, b, {
-            ...(delayMs.join() !== usual.join() && { delayMs }),
-            ...(lossPct !== usualLoss && { lossPct }),
+      onSelect(values) {
+        const [first, second, lossPct] = [Number(values['min']), Number(values['max']), Number(values['loss'])]
+        const delayMs = [Math.min(first, second), Math.max(first, second)] as const
+        applyEdit((current) =>
+          setLinkOverrides(current, a, b, {
+            ...(delayMs.join() !== defaultDelay.join() && { delayMs }),
+            ...(lossPct !== defaultLoss && { lossPct }),
           }),
         )
       },
     },
-    ...(isOwn
-      ? [{ id: 'usual', label: strings.asOthers(), onSelect: () => change((before) => setLink(before, a, b, {})) }]
+    ...(hasOverrides
+      ? [
+          {
+            id: 'usual',
+            label: strings.resetLink(),
+            onSelect: () => applyEdit((current) => setLinkOverrides(current, a, b, {})),
+          },
+        ]
       : []),
-    { id: 'remove', label: strings.takeAway(), onSelect: () => acts.unlink(a, b) },
+    { id: 'remove', label: strings.removeLink(), onSelect: () => commands.unlink(a, b) },
   ]
 }

@@ -2,138 +2,137 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { getElementCenter } from '../../../ui/stage/input/pointer.ts'
 import { findClosestTarget } from '../../../ui/stage/input/hit-test.ts'
-import type { Pointed } from '../state.ts'
-import type { Acts } from './commands.ts'
-import type { BoardDrawing } from './drawing.ts'
+import type { BoardTarget } from '../editor-store.ts'
+import type { BoardCommands } from './commands.ts'
+import type { BoardRenderer } from './board-renderer.ts'
 
-/** What pointing means, by mouse, by finger or by key. */
-export interface Hands extends Acts {
+/** The handlers for mouse, touch and keyboard input on the board. */
+export interface BoardHandlers extends BoardCommands {
   select(id: NodeId | null): void
-  /** `client`: in the window's pixels. `isLinking`: what it could be linked to is asked for at once. */
-  openMenu(place: Pointed, client: Point, isLinking?: boolean): void
+  /** `pointer` is in viewport pixels. With `isLinking`, the menu lists the nodes to link to. */
+  openMenu(target: BoardTarget, pointer: Point, isLinking?: boolean): void
 }
 
 const LONG_PRESS_MS = 500
-/** Farther than this a press becomes a drag. */
-const SLACK = 6
+const DRAG_THRESHOLD_PX = 6
 
 interface Press {
   readonly id: number
   readonly from: Point
-  readonly place: Pointed
+  readonly target: BoardTarget
   readonly byTouch: boolean
-  /** It began on the sign from which links are drawn. */
+  /** True if the press started on the link handle. */
   readonly isLinking: boolean
   hasMoved: boolean
 }
 
-/** Mouse, pen and finger on the board. Returns how to stop listening. */
-export function listenToHands(svg: SVGSVGElement, drawing: BoardDrawing, hands: Hands): () => void {
-  const stop = new AbortController()
+/** Handles mouse, pen and touch input on the board. Returns a function that removes the listeners. */
+export function attachBoardPointer(svg: SVGSVGElement, renderer: BoardRenderer, handlers: BoardHandlers): () => void {
+  const controller = new AbortController()
   const on = <K extends keyof SVGElementEventMap>(type: K, listener: (event: SVGElementEventMap[K]) => void): void =>
-    svg.addEventListener(type, listener, { signal: stop.signal })
+    svg.addEventListener(type, listener, { signal: controller.signal })
   let press: Press | undefined
   let longPress = 0
 
-  const inBoard = ({ clientX, clientY }: MouseEvent): Point => {
+  const toBoardPoint = ({ clientX, clientY }: MouseEvent): Point => {
     const { left, top } = svg.getBoundingClientRect()
     return { x: clientX - left, y: clientY - top }
   }
-  const placeOf = (event: MouseEvent): Pointed => {
+  const getTarget = (event: MouseEvent): BoardTarget => {
     const target = findClosestTarget(event.target)?.target
     if (target?.kind === 'node' || target?.kind === 'link') return target
-    return { kind: 'ground', at: drawing.shareOf(inBoard(event)) }
+    return { kind: 'ground', at: renderer.toBoardPosition(toBoardPoint(event)) }
   }
   const end = (): void => {
     clearTimeout(longPress)
-    if (press?.place.kind === 'node') {
-      drawing.aim(press.place.id, undefined)
-      drawing.drag(press.place.id, undefined)
+    if (press?.target.kind === 'node') {
+      renderer.previewLink(press.target.id, undefined)
+      renderer.drag(press.target.id, undefined)
     }
     press = undefined
   }
 
   on('pointerdown', (event) => {
     if (event.button !== 0 || !event.isPrimary) return end()
-    const place = placeOf(event)
-    const client = { x: event.clientX, y: event.clientY }
+    const target = getTarget(event)
+    const pointer = { x: event.clientX, y: event.clientY }
     const byTouch = event.pointerType !== 'mouse'
-    const isLinking = drawing.sign.contains(event.target)
-    press = { id: event.pointerId, from: client, place, byTouch, isLinking, hasMoved: false }
+    const isLinking = renderer.linkHandle.contains(event.target)
+    press = { id: event.pointerId, from: pointer, target, byTouch, isLinking, hasMoved: false }
     if (!byTouch) return
     longPress = window.setTimeout(() => {
-      hands.openMenu(place, client)
+      handlers.openMenu(target, pointer)
       end()
     }, LONG_PRESS_MS)
   })
 
   on('pointermove', (event) => {
     if (!press || press.id !== event.pointerId) return
-    const { place, from } = press
+    const { target, from } = press
     if (!press.hasMoved) {
-      if (Math.hypot(event.clientX - from.x, event.clientY - from.y) <= SLACK) return
+      if (Math.hypot(event.clientX - from.x, event.clientY - from.y) <= DRAG_THRESHOLD_PX) return
       clearTimeout(longPress)
       press.hasMoved = true
-      if (place.kind === 'node') {
+      if (target.kind === 'node') {
         svg.setPointerCapture(event.pointerId)
-        drawing.point(place.id)
+        renderer.hover(target.id)
       }
     }
-    if (place.kind !== 'node') return
-    if (press.isLinking) drawing.aim(place.id, inBoard(event))
-    else if (drawing.canMove) drawing.drag(place.id, inBoard(event))
+    if (target.kind !== 'node') return
+    if (press.isLinking) renderer.previewLink(target.id, toBoardPoint(event))
+    else if (renderer.canMove) renderer.drag(target.id, toBoardPoint(event))
   })
 
   on('pointerup', (event) => {
     if (!press || press.id !== event.pointerId) return
-    const { place, isLinking, hasMoved, byTouch } = press
-    const client = { x: event.clientX, y: event.clientY }
+    const { target, isLinking, hasMoved, byTouch } = press
+    const pointer = { x: event.clientX, y: event.clientY }
     end()
-    if (place.kind !== 'node') {
+    if (target.kind !== 'node') {
       if (hasMoved) return
-      if (place.kind === 'link') hands.openMenu(place, client)
-      else hands.select(null)
+      if (target.kind === 'link') handlers.openMenu(target, pointer)
+      else handlers.select(null)
       return
     }
     if (!hasMoved) {
-      if (isLinking || drawing.menu.contains(event.target)) return hands.openMenu(place, client, isLinking)
-      hands.select(place.id)
-      if (byTouch) drawing.point(place.id)
+      if (isLinking || renderer.menu.contains(event.target)) return handlers.openMenu(target, pointer, isLinking)
+      handlers.select(target.id)
+      if (byTouch) renderer.hover(target.id)
       return
     }
-    const target = isLinking ? drawing.nodeAt(inBoard(event)) : undefined
-    if (target !== undefined && target !== place.id) hands.link(place.id, target)
-    if (!isLinking && drawing.canMove) hands.move(place.id, drawing.shareOf(inBoard(event)))
+    const dropNode = isLinking ? renderer.nodeAt(toBoardPoint(event)) : undefined
+    if (dropNode !== undefined && dropNode !== target.id) handlers.link(target.id, dropNode)
+    if (!isLinking && renderer.canMove) handlers.move(target.id, renderer.toBoardPosition(toBoardPoint(event)))
   })
 
   on('pointercancel', end)
-  // A finger's press is complete: the click that follows it would hit the menu that it opened.
-  svg.addEventListener('touchend', (event) => event.preventDefault(), { signal: stop.signal, passive: false })
-  // A click without a press comes from a screen reader or a voice.
+  // Suppress the click that follows a touch: it would hit the menu that the touch just opened.
+  svg.addEventListener('touchend', (event) => event.preventDefault(), { signal: controller.signal, passive: false })
+  // A click without a pointer press comes from a screen reader or voice control.
   on('click', (event) => {
     const { element, target } = (event.detail === 0 && findClosestTarget(event.target)) || {}
     if (element && (target?.kind === 'node' || target?.kind === 'link'))
-      hands.openMenu(target, getElementCenter(element), drawing.sign.contains(event.target))
+      handlers.openMenu(target, getElementCenter(element), renderer.linkHandle.contains(event.target))
   })
 
   on('contextmenu', (event) => {
     event.preventDefault()
-    const place = placeOf(event)
+    const target = getTarget(event)
     end()
-    const thing = findClosestTarget(event.target)
-    const isByKey = event.clientX === 0 && event.clientY === 0
-    const client = isByKey && thing ? getElementCenter(thing.element) : { x: event.clientX, y: event.clientY }
-    hands.openMenu(place, client)
+    const hit = findClosestTarget(event.target)
+    const isKeyboard = event.clientX === 0 && event.clientY === 0
+    const pointer = isKeyboard && hit ? getElementCenter(hit.element) : { x: event.clientX, y: event.clientY }
+    handlers.openMenu(target, pointer)
   })
 
   on('pointerover', (event) => {
     if (press || event.pointerType !== 'mouse') return
     const target = findClosestTarget(event.target)?.target
-    if (target?.kind === 'node') drawing.point(target.id)
+    if (target?.kind === 'node') renderer.hover(target.id)
   })
 
   return () => {
-    stop.abort()
+    controller.abort()
     end()
   }
 }

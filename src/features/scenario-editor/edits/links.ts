@@ -1,115 +1,114 @@
 import type { LinkSpec, NetworkSpec, Scenario, NodeSpec } from '../../../core/engine/scenario.ts'
-import { isSame, listed } from './listed.ts'
+import { isSameNodeId, expandNodeCounts } from './node-list.ts'
 import { omit } from '../../../lib/omit.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import { getLinkParams } from '../../../core/engine/network.ts'
 
 type Pair = NonNullable<NetworkSpec['topology']>[number]
 
-const isPair = ([a, b]: Pair, [c, d]: Pair): boolean => (isSame(a, c) && isSame(b, d)) || (isSame(a, d) && isSame(b, c))
+const isSamePair = ([a, b]: Pair, [c, d]: Pair): boolean =>
+  (isSameNodeId(a, c) && isSameNodeId(b, d)) || (isSameNodeId(a, d) && isSameNodeId(b, c))
 
-/** All that exist where nothing is said about it. Clients do not talk to each other. */
+/** Returns the default topology: every pair of nodes except pairs of clients. */
 function allPairs(scenario: Scenario): readonly Pair[] {
-  const { nodes, clients } = listed(scenario)
+  const { nodes, clients } = expandNodeCounts(scenario)
   return nodes.flatMap((a, i) => [...nodes.slice(i + 1), ...clients].map((b): Pair => [a.id, b.id]))
 }
 
-const pairsOf = (scenario: Scenario): readonly Pair[] => scenario.network?.topology ?? allPairs(scenario)
+const getLinkedPairs = (scenario: Scenario): readonly Pair[] => scenario.network?.topology ?? allPairs(scenario)
 
 export const hasLink = (scenario: Scenario, a: string, b: string): boolean =>
-  pairsOf(scenario).some((pair) => isPair(pair, [a, b]))
+  getLinkedPairs(scenario).some((pair) => isSamePair(pair, [a, b]))
 
-/** Whom a link could be drawn to: there is none yet. */
-export const strangersOf = (scenario: Scenario, id: string): readonly string[] =>
+/** Returns the nodes that `id` could be linked to but is not yet. */
+export const getLinkableNodes = (scenario: Scenario, id: string): readonly string[] =>
   allPairs(scenario).flatMap(([a, b]) => {
     if (hasLink(scenario, a, b)) return []
-    return isSame(a, id) ? [b] : isSame(b, id) ? [a] : []
+    return isSameNodeId(a, id) ? [b] : isSameNodeId(b, id) ? [a] : []
   })
 
-/** Where every link exists, nothing is said about it. */
+/** Sets the topology, or omits it if it is the default full mesh. */
 function withPairs(scenario: Scenario, pairs: readonly Pair[]): Scenario {
   const network = omit(scenario.network ?? {}, 'topology')
-  const isWhole = allPairs(scenario).every((pair) => pairs.some((other) => isPair(pair, other)))
-  return { ...scenario, network: isWhole ? network : { ...network, topology: pairs } }
+  const isFullMesh = allPairs(scenario).every((pair) => pairs.some((other) => isSamePair(pair, other)))
+  return { ...scenario, network: isFullMesh ? network : { ...network, topology: pairs } }
 }
 
-/** Two clients have none, nor has a node with itself. */
-export function drawLink(scenario: Scenario, a: string, b: string): Scenario {
-  if (!strangersOf(scenario, a).some((id) => isSame(id, b))) return scenario
-  return withPairs(scenario, [...pairsOf(scenario), [a, b]])
+/** Links two nodes. Has no effect on two clients, or on a node and itself. */
+export function addLink(scenario: Scenario, a: string, b: string): Scenario {
+  if (!getLinkableNodes(scenario, a).some((id) => isSameNodeId(id, b))) return scenario
+  return withPairs(scenario, [...getLinkedPairs(scenario), [a, b]])
 }
 
-/** What was its own goes with it. */
+/** Removes a link and its settings. */
 export function removeLink(scenario: Scenario, a: string, b: string): Scenario {
   if (!hasLink(scenario, a, b)) return scenario
   const network = omit(scenario.network ?? {}, 'links')
-  const left = scenario.network?.links?.filter(({ from, to }) => !isPair([from, to], [a, b])) ?? []
+  const remaining = scenario.network?.links?.filter(({ from, to }) => !isSamePair([from, to], [a, b])) ?? []
   return withPairs(
-    { ...scenario, network: left.length > 0 ? { ...network, links: left } : network },
-    pairsOf(scenario).filter((pair) => !isPair(pair, [a, b])),
+    { ...scenario, network: remaining.length > 0 ? { ...network, links: remaining } : network },
+    getLinkedPairs(scenario).filter((pair) => !isSamePair(pair, [a, b])),
   )
 }
 
-/** Whoever is new is linked to all that it could talk to. */
-export function withNeighbours(scenario: Scenario, id: string): Scenario {
+export function linkToAllNodes(scenario: Scenario, id: string): Scenario {
   if (!scenario.network?.topology) return scenario
-  return strangersOf(scenario, id).reduce((before, other) => drawLink(before, id, other), scenario)
+  return getLinkableNodes(scenario, id).reduce((current, other) => addLink(current, id, other), scenario)
 }
 
-/** What a link has of its own, both ways; what is left out it has as all others have it. */
-export type Own = Pick<LinkSpec, 'delayMs' | 'lossPct'>
+/** A link's own delay and loss. An omitted field uses the network's default. */
+export type LinkOverrides = Pick<LinkSpec, 'delayMs' | 'lossPct'>
 
-const concerns = ({ from, to }: LinkSpec, a: string, b: string): boolean => isPair([from, to], [a, b])
+const isBetween = ({ from, to }: LinkSpec, a: string, b: string): boolean => isSamePair([from, to], [a, b])
 
-/** From `a` to `b`; the last that says something about it counts. */
-export function ownOf(scenario: Scenario, a: string, b: string): Own {
-  const lines = (scenario.network?.links ?? []).filter(
-    (link) => concerns(link, a, b) && (link.both === true || isSame(link.from, a)),
+/** Returns the overrides for the direction from `a` to `b`. Later entries win. */
+export function getLinkOverrides(scenario: Scenario, a: string, b: string): LinkOverrides {
+  const links = (scenario.network?.links ?? []).filter(
+    (link) => isBetween(link, a, b) && (link.both === true || isSameNodeId(link.from, a)),
   )
-  const delayMs = lines.findLast((link) => link.delayMs !== undefined)?.delayMs
-  const lossPct = lines.findLast((link) => link.lossPct !== undefined)?.lossPct
+  const delayMs = links.findLast((link) => link.delayMs !== undefined)?.delayMs
+  const lossPct = links.findLast((link) => link.lossPct !== undefined)?.lossPct
   return { ...(delayMs && { delayMs }), ...(lossPct !== undefined && { lossPct }) }
 }
 
-export function setLink(scenario: Scenario, a: string, b: string, own: Own): Scenario {
+export function setLinkOverrides(scenario: Scenario, a: string, b: string, overrides: LinkOverrides): Scenario {
   const { links = [], ...network } = scenario.network ?? {}
   const others = links.flatMap((link) => {
-    if (!concerns(link, a, b)) return [link]
+    if (!isBetween(link, a, b)) return [link]
     const rest = omit(link, 'delayMs', 'lossPct')
     return Object.keys(rest).some((field) => !['from', 'to', 'both'].includes(field)) ? [rest] : []
   })
-  const isOwn = own.delayMs !== undefined || own.lossPct !== undefined
-  const all = isOwn ? [...others, { from: a, to: b, both: true, ...own }] : others
+  const hasOverrides = overrides.delayMs !== undefined || overrides.lossPct !== undefined
+  const all = hasOverrides ? [...others, { from: a, to: b, both: true, ...overrides }] : others
   return { ...scenario, network: all.length > 0 ? { ...network, links: all } : network }
 }
 
-/** At least, at most, in ms. */
-export type Delay = readonly [number, number]
+/** A link's delay as `[min, max]`. */
+export type DelayRangeMs = readonly [number, number]
 
-interface Place extends Pick<NodeSpec, 'region'> {
+interface Endpoint extends Pick<NodeSpec, 'region'> {
   readonly client?: boolean
 }
 
-/** Of links that have none of their own; left out, it is a server's place in no region. */
-export function usualDelay({ network = {} }: Scenario, from: Place = {}, to: Place = {}): Delay {
-  const nameless = ({ client = false, region }: Place) => ({ id: '', client, ...(region && { region }) })
-  const [min, max] = getLinkParams(network, nameless(from), nameless(to)).delay
+/** Returns the delay of a link without overrides. An omitted endpoint is a server with no region. */
+export function getDefaultLinkDelay({ network = {} }: Scenario, from: Endpoint = {}, to: Endpoint = {}): DelayRangeMs {
+  const toNode = ({ client = false, region }: Endpoint) => ({ id: '', client, ...(region && { region }) })
+  const [min, max] = getLinkParams(network, toNode(from), toNode(to)).delay
   return [microsToMs(min), microsToMs(max)]
 }
 
-/** What all links have that have nothing of their own. */
-export const setNetwork = (
+export const setNetworkDefaults = (
   scenario: Scenario,
   values: Pick<NetworkSpec, 'delayMs' | 'clientDelayMs' | 'lossPct'>,
 ): Scenario => ({
   ...scenario,
-  // With clients it stays as it was, whatever servers have among themselves.
-  network: { ...scenario.network, clientDelayMs: usualDelay(scenario, { client: true }), ...values },
+  // Pin the client delay, so that it does not follow a change of the delay between servers.
+  network: { ...scenario.network, clientDelayMs: getDefaultLinkDelay(scenario, { client: true }), ...values },
 })
 
-export function setRegionDelay(scenario: Scenario, a: string, b: string, delayMs: Delay): Scenario {
+export function setRegionDelay(scenario: Scenario, a: string, b: string, delayMs: DelayRangeMs): Scenario {
   const others = (scenario.network?.regions ?? []).filter(
-    (line) => !((line.a === a && line.b === b) || (line.a === b && line.b === a)),
+    (entry) => !((entry.a === a && entry.b === b) || (entry.a === b && entry.b === a)),
   )
   return { ...scenario, network: { ...scenario.network, regions: [...others, { a, b, delayMs }] } }
 }

@@ -1,41 +1,48 @@
 import { isRecord } from '../../../core/engine/errors.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { NodeSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { withNeighbours } from './links.ts'
-import { freeId, isSame, listed, nodeOf, regionsOf, type At } from './listed.ts'
+import { linkToAllNodes } from './links.ts'
+import {
+  nextFreeNodeId,
+  isSameNodeId,
+  expandNodeCounts,
+  findNodeSpec,
+  getRegions,
+  type BoardPosition,
+} from './node-list.ts'
 import { omit } from '../../../lib/omit.ts'
 
-/** Edits of a scenario: each gives another one that can run as well, or the same where there is nothing to change. */
+/** Node edits. Each returns a new valid scenario, or the same one if there is nothing to change. */
 
-export function addServer(scenario: Scenario, at: At): Scenario {
-  const { nodes } = listed(scenario)
-  const id = freeId(scenario, 'n')
-  return withNeighbours({ ...scenario, nodes: [...nodes, { id, at }] }, id)
+export function addServer(scenario: Scenario, at: BoardPosition): Scenario {
+  const { nodes } = expandNodeCounts(scenario)
+  const id = nextFreeNodeId(scenario, 'n')
+  return linkToAllNodes({ ...scenario, nodes: [...nodes, { id, at }] }, id)
 }
 
-export function addClient(scenario: Scenario, at: At): Scenario {
-  const { clients } = listed(scenario)
-  const id = freeId(scenario, 'c')
-  return withNeighbours({ ...scenario, clients: [...clients, { id, at }] }, id)
+export function addClient(scenario: Scenario, at: BoardPosition): Scenario {
+  const { clients } = expandNodeCounts(scenario)
+  const id = nextFreeNodeId(scenario, 'c')
+  return linkToAllNodes({ ...scenario, clients: [...clients, { id, at }] }, id)
 }
 
-/** The last server stays. */
-export const canRemove = (scenario: Scenario, id: string): boolean => {
-  const { nodes, clients } = listed(scenario)
-  return nodes.length > 1 ? nodeOf(scenario, id) !== undefined : clients.some((spec) => isSame(spec.id, id))
+/** Returns true unless the node is unknown or the last server. */
+export const canRemoveNode = (scenario: Scenario, id: string): boolean => {
+  const { nodes, clients } = expandNodeCounts(scenario)
+  return nodes.length > 1 ? findNodeSpec(scenario, id) !== undefined : clients.some((spec) => isSameNodeId(spec.id, id))
 }
 
 export function removeNode(scenario: Scenario, id: string): Scenario {
-  if (!canRemove(scenario, id)) return scenario
-  const { nodes, clients } = listed(scenario)
+  if (!canRemoveNode(scenario, id)) return scenario
+  const { nodes, clients } = expandNodeCounts(scenario)
   const others = (specs: readonly NodeSpec[]) =>
     specs
-      .filter((spec) => !isSame(spec.id, id))
+      .filter((spec) => !isSameNodeId(spec.id, id))
       .map((spec) => {
         const disk = withoutNode(spec.disk, id)
         return disk === undefined ? omit(spec, 'disk') : { ...spec, disk }
       })
-  return withoutLostRegions({
+  return withoutEmptyRegions({
     ...withoutReferences(scenario, id),
     nodes: others(nodes),
     clients: others(clients),
@@ -45,9 +52,9 @@ export function removeNode(scenario: Scenario, id: string): Scenario {
 /** Fields of a disk that hold user data, which may look like the id of a node. */
 const DATA_FIELDS = new Set(['key', 'value', 'rows'])
 
-/** Removes the references to a node from a disk, or from a part of one. Undefined if the value referred to nothing else. */
+/** Removes references to a node from disk contents. Returns `undefined` if nothing else is left. */
 function withoutNode(value: unknown, id: string): unknown {
-  if (typeof value === 'string') return isSame(value, id) ? undefined : value
+  if (typeof value === 'string') return isSameNodeId(value, id) ? undefined : value
   if (Array.isArray(value)) {
     const items = value.map((item) => withoutNode(item, id)).filter((item) => item !== undefined)
     return items.length === 0 && value.length > 0 ? undefined : items
@@ -60,41 +67,46 @@ function withoutNode(value: unknown, id: string): unknown {
   )
 }
 
-function changeNode(scenario: Scenario, id: string, change: (spec: NodeSpec) => NodeSpec): Scenario {
-  const { nodes, clients } = listed(scenario)
-  const changed = (specs: readonly NodeSpec[]) => specs.map((spec) => (isSame(spec.id, id) ? change(spec) : spec))
-  return { ...scenario, nodes: changed(nodes), clients: changed(clients) }
+function updateNode(scenario: Scenario, id: string, update: (spec: NodeSpec) => NodeSpec): Scenario {
+  const { nodes, clients } = expandNodeCounts(scenario)
+  const updateIn = (specs: readonly NodeSpec[]) =>
+    specs.map((spec) => (isSameNodeId(spec.id, id) ? update(spec) : spec))
+  return { ...scenario, nodes: updateIn(nodes), clients: updateIn(clients) }
 }
 
-const places = 1000
-/** Finer than a pixel of any stage. */
-const rounded = (share: number): number => Math.round(Math.min(1, Math.max(0, share)) * places) / places
+const PRECISION = 1000
+/** Clamps to 0..1 and rounds to a thousandth, which is finer than a pixel. */
+const roundFraction = (fraction: number): number =>
+  Math.round(Math.min(1, Math.max(0, fraction)) * PRECISION) / PRECISION
 
-export const moveNode = (scenario: Scenario, id: string, [x, y]: At): Scenario =>
-  changeNode(scenario, id, (spec) => ({ ...omit(spec, 'upright'), at: [rounded(x), rounded(y)] }))
+export const moveNode = (scenario: Scenario, id: string, [x, y]: BoardPosition): Scenario =>
+  updateNode(scenario, id, (spec) => ({ ...omit(spec, 'upright'), at: [roundFraction(x), roundFraction(y)] }))
 
-/** Whoever has no place of their own stays where they are drawn now, whatever comes or goes. */
-export function pinned(scenario: Scenario, drawn: ReadonlyMap<string, At>): Scenario {
-  return [...drawn].reduce((before, [id, at]) => (nodeOf(before, id)?.at ? before : moveNode(before, id, at)), scenario)
+/** Gives auto-placed nodes their current positions, so that adding or removing a node does not move them. */
+export function pinNodePositions(scenario: Scenario, positions: ReadonlyMap<string, BoardPosition>): Scenario {
+  return [...positions].reduce(
+    (current, [id, at]) => (findNodeSpec(current, id)?.at ? current : moveNode(current, id, at)),
+    scenario,
+  )
 }
 
-/** What people call it; empty: as the page calls it by itself. */
+/** Sets a node's display name. An empty name restores the default. */
 export const renameNode = (scenario: Scenario, id: string, name: string): Scenario =>
-  changeNode(scenario, id, (spec) => (name === '' ? omit(spec, 'name') : { ...spec, name }))
+  updateNode(scenario, id, (spec) => (name === '' ? omit(spec, 'name') : { ...spec, name }))
 
-/** What was on its disk is of the role that it had. */
-export const giveRole = (scenario: Scenario, id: string, role: string): Scenario =>
-  changeNode(scenario, id, (spec) => ({ ...omit(spec, 'disk'), role }))
+/** Sets a node's role and drops its initial disk, which was specific to the old role. */
+export const setNodeRole = (scenario: Scenario, id: string, role: string): Scenario =>
+  updateNode(scenario, id, (spec) => ({ ...omit(spec, 'disk'), role }))
 
-/** Empty: in no region. */
-export const placeInRegion = (scenario: Scenario, id: string, region: string): Scenario =>
-  withoutLostRegions(changeNode(scenario, id, (spec) => (region === '' ? omit(spec, 'region') : { ...spec, region })))
+/** Sets a node's region. An empty string removes it. */
+export const setNodeRegion = (scenario: Scenario, id: string, region: string): Scenario =>
+  withoutEmptyRegions(updateNode(scenario, id, (spec) => (region === '' ? omit(spec, 'region') : { ...spec, region })))
 
-/** Between regions where nobody is there are no delays. */
-function withoutLostRegions(scenario: Scenario): Scenario {
+/** Removes the delay entries of regions that have no nodes. */
+function withoutEmptyRegions(scenario: Scenario): Scenario {
   const { network } = scenario
   if (!network?.regions) return scenario
-  const names = regionsOf(scenario)
+  const names = getRegions(scenario)
   const regions = network.regions.filter(({ a, b }) => names.includes(a) && names.includes(b))
   return {
     ...scenario,
@@ -102,8 +114,8 @@ function withoutLostRegions(scenario: Scenario): Scenario {
   }
 }
 
-/** Where a line of a scenario names nodes. */
-interface Naming {
+/** The fields in which a request, intervention or link can refer to a node. */
+interface NodeRefs {
   readonly op?: string
   readonly client?: string | undefined
   readonly node?: string | undefined
@@ -111,25 +123,25 @@ interface Naming {
   readonly to?: string | undefined
 }
 
-/** Who is gone asks for nothing, is asked for nothing, and nothing happens to it. */
+/** Removes all references to a node from the workload, script, network and caption cues. */
 function withoutReferences(scenario: Scenario, id: string): Scenario {
   const { workload, script, network, beats } = scenario
-  const [first] = listed(scenario).clients
-  const isOther = (each: string | undefined) => each === undefined || !isSame(each, id)
-  const isOfOthers = (line: object) => {
-    const { op, client, node, from, to }: Naming = line
-    // Whoever names no client means the first.
-    const who = op !== undefined && node === undefined ? (client ?? first?.id) : client
-    return [who, node, from, to].every(isOther)
+  const [first] = expandNodeCounts(scenario).clients
+  const isOther = (nodeId: string | undefined) => nodeId === undefined || !isSameNodeId(nodeId, id)
+  const isUnrelated = (entry: object) => {
+    const { op, client, node, from, to }: NodeRefs = entry
+    // A request without a client is sent by the first client.
+    const sender = op !== undefined && node === undefined ? (client ?? first?.id) : client
+    return [sender, node, from, to].every(isOther)
   }
-  const links = network?.links?.filter(isOfOthers) ?? []
+  const links = network?.links?.filter(isUnrelated) ?? []
   return {
     ...scenario,
-    ...(workload && { workload: workload.filter(isOfOthers) }),
-    script: script.flatMap((line): readonly Intervention[] => {
-      if (line.do !== 'partition') return isOfOthers(line) ? [line] : []
-      const sides = line.sides.map((side) => side.filter(isOther)).filter(({ length }) => length > 0)
-      return sides.length > 1 ? [{ ...line, sides }] : []
+    ...(workload && { workload: workload.filter(isUnrelated) }),
+    script: script.flatMap((entry): readonly Intervention[] => {
+      if (entry.do !== 'partition') return isUnrelated(entry) ? [entry] : []
+      const sides = entry.sides.map((side) => side.filter(isOther)).filter(({ length }) => length > 0)
+      return sides.length > 1 ? [{ ...entry, sides }] : []
     }),
     ...(network && {
       network: {
@@ -139,8 +151,8 @@ function withoutReferences(scenario: Scenario, id: string): Scenario {
       },
     }),
     ...(beats && {
-      beats: beats.map(({ hides, eye, ...told }) => ({
-        ...told,
+      beats: beats.map(({ hides, eye, ...rest }) => ({
+        ...rest,
         ...(hides && { hides: hides.filter(isOther) }),
         ...(eye && { eye: { ...eye, ...(eye.nodes && { nodes: eye.nodes.filter(isOther) }) } }),
       })),

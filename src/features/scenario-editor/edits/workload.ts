@@ -1,107 +1,115 @@
 import type { OperationSpec, Protocol, NodeId } from '../../../core/engine/protocol.ts'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
 import { canSubmitFromForm, nextUnusedValue } from '../../../view-model/scene/format-requests.ts'
-import { listed, nodeOf } from './listed.ts'
+import { expandNodeCounts, findNodeSpec } from './node-list.ts'
 import { omit } from '../../../lib/omit.ts'
 import { parseNodeIds, getServerArgumentOptions } from '../../../view-model/scene/request-targets.ts'
 
-const KEY = 'x'
-/** By then every protocol has whom it needs to answer, a leader for one. */
-const SERVED_MS = 500
+const DEFAULT_KEY = 'x'
+/** The time by which every protocol can serve requests, for example because it has elected a leader. */
+const STARTUP_MS = 500
 
-export type Timing = 'once' | 'every' | 'poisson'
+export type RequestTiming = 'once' | 'every' | 'poisson'
 
-export const timingOf = ({ every, poissonPerSecond }: OpSpec): Timing =>
+export const getRequestTiming = ({ every, poissonPerSecond }: OpSpec): RequestTiming =>
   every !== undefined ? 'every' : poissonPerSecond !== undefined ? 'poisson' : 'once'
 
-/** Somebody who can ask for it: a client, or the server on which an operator does it. */
-function whoAsks(scenario: Scenario, { by }: OperationSpec): Pick<OpSpec, 'client' | 'node'> | undefined {
-  const { nodes, clients } = listed(scenario)
+/** Returns the first client, or the first server for an operator command. */
+function getDefaultSender(scenario: Scenario, { by }: OperationSpec): Pick<OpSpec, 'client' | 'node'> | undefined {
+  const { nodes, clients } = expandNodeCounts(scenario)
   const [node, client] = [nodes[0]?.id, clients[0]?.id]
   if (by === 'operator') return node === undefined ? undefined : { node }
   return client === undefined ? undefined : { client }
 }
 
-const opLine = (scenario: Scenario, operation: OperationSpec): OpSpec | undefined => {
-  const asks = whoAsks(scenario, operation)
-  return asks && { ...asks, op: operation.op, ...(operation.takes.includes('key') && { key: KEY }) }
+const createOp = (scenario: Scenario, operation: OperationSpec): OpSpec | undefined => {
+  const sender = getDefaultSender(scenario, operation)
+  return sender && { ...sender, op: operation.op, ...(operation.takes.includes('key') && { key: DEFAULT_KEY }) }
 }
 
-/** What this scenario can ask for: with no client there is nothing for clients. */
-export const operationsOf = (scenario: Scenario, protocol: Protocol): readonly OperationSpec[] =>
-  protocol.operations.filter((operation) => canSubmitFromForm(operation) && whoAsks(scenario, operation) !== undefined)
-
-export function addOp(scenario: Scenario, protocol: Protocol): Scenario {
-  const [operation] = operationsOf(scenario, protocol)
-  const line = operation && opLine(scenario, operation)
-  const asked = scenario.workload ?? []
-  if (!line) return scenario
-  const atMs = Math.min(SERVED_MS * (asked.length + 1), Math.floor(scenario.endMs / 2))
-  return withLines(scenario, [...asked, { ...completed(scenario, operation, line), atMs }])
-}
-
-export const removeOp = (scenario: Scenario, place: number): Scenario =>
-  withLines(scenario, (scenario.workload ?? []).toSpliced(place, 1))
-
-/** `change` gives the whole line anew. */
-export const changeOp = (scenario: Scenario, place: number, change: (line: OpSpec) => OpSpec): Scenario =>
-  withLines(
-    scenario,
-    (scenario.workload ?? []).map((line, i) => (i === place ? change(line) : line)),
+/** Returns the operations that the form can add. Client operations require at least one client. */
+export const getAvailableOperations = (scenario: Scenario, protocol: Protocol): readonly OperationSpec[] =>
+  protocol.operations.filter(
+    (operation) => canSubmitFromForm(operation) && getDefaultSender(scenario, operation) !== undefined,
   )
 
-/** Another operation at the same times; which client asks stays, and about what, unless it was somebody. */
-export function asOperation(scenario: Scenario, line: OpSpec, operation: OperationSpec): OpSpec {
-  const { client, key } = line
-  const times = omit(line, 'client', 'node', 'op', 'key', 'value', 'txn', 'to')
-  const next = { ...times, op: operation.op, ...opLine(scenario, operation) }
-  return completed(scenario, operation, {
+export function addWorkloadOp(scenario: Scenario, protocol: Protocol): Scenario {
+  const [operation] = getAvailableOperations(scenario, protocol)
+  const spec = operation && createOp(scenario, operation)
+  const workload = scenario.workload ?? []
+  if (!spec) return scenario
+  const atMs = Math.min(STARTUP_MS * (workload.length + 1), Math.floor(scenario.endMs / 2))
+  return withWorkload(scenario, [...workload, { ...withRequiredArgs(scenario, operation, spec), atMs }])
+}
+
+export const removeWorkloadOp = (scenario: Scenario, index: number): Scenario =>
+  withWorkload(scenario, (scenario.workload ?? []).toSpliced(index, 1))
+
+export const updateWorkloadOp = (scenario: Scenario, index: number, update: (spec: OpSpec) => OpSpec): Scenario =>
+  withWorkload(
+    scenario,
+    (scenario.workload ?? []).map((spec, i) => (i === index ? update(spec) : spec)),
+  )
+
+/** Changes a request's operation. Keeps its timing, its client, and its key unless that is a node id. */
+export function withRequestOperation(scenario: Scenario, spec: OpSpec, operation: OperationSpec): OpSpec {
+  const { client, key } = spec
+  const times = omit(spec, 'client', 'node', 'op', 'key', 'value', 'txn', 'to')
+  const next = { ...times, op: operation.op, ...createOp(scenario, operation) }
+  return withRequiredArgs(scenario, operation, {
     ...next,
     ...(next.client !== undefined && client !== undefined && { client }),
-    ...(next.key !== undefined && key !== undefined && !nodeOf(scenario, key) && { key }),
+    ...(next.key !== undefined && key !== undefined && !findNodeSpec(scenario, key) && { key }),
   })
 }
 
-const EVERY_MS = 500
-const PER_SECOND = 2
+const DEFAULT_INTERVAL_MS = 500
+const DEFAULT_RATE = 2
 
-/** When it is asked for, in another way. */
-export function asTiming({ every, poissonPerSecond, untilMs, ...line }: OpSpec, timing: Timing): OpSpec {
-  if (timing === 'once') return line
+/** Changes a request's timing, converting between interval and rate. */
+export function withRequestTiming(
+  { every, poissonPerSecond, untilMs, ...spec }: OpSpec,
+  timing: RequestTiming,
+): OpSpec {
+  if (timing === 'once') return spec
   const until = untilMs !== undefined && { untilMs }
   if (timing === 'every') {
     return {
-      ...line,
-      every: every ?? (poissonPerSecond ? Math.max(1, Math.round(1000 / poissonPerSecond)) : EVERY_MS),
+      ...spec,
+      every: every ?? (poissonPerSecond ? Math.max(1, Math.round(1000 / poissonPerSecond)) : DEFAULT_INTERVAL_MS),
       ...until,
     }
   }
-  return { ...line, poissonPerSecond: every ? 1000 / every : (poissonPerSecond ?? PER_SECOND), ...until }
+  return { ...spec, poissonPerSecond: every ? 1000 / every : (poissonPerSecond ?? DEFAULT_RATE), ...until }
 }
 
-const withLines = (scenario: Scenario, workload: readonly OpSpec[]): Scenario => ({ ...scenario, workload })
+const withWorkload = (scenario: Scenario, workload: readonly OpSpec[]): Scenario => ({ ...scenario, workload })
 
-/** Whom this request can name: the first server is asked unless another one is. */
-export function namedBy({ serverArgument: names }: OperationSpec, line: OpSpec, scenario: Scenario): readonly NodeId[] {
-  const servers = listed(scenario).nodes.map(({ id }) => id)
-  return names ? getServerArgumentOptions(names, servers, line.node ?? line.to ?? servers[0]) : []
+/** Returns the choices for a request's server argument. The request goes to the first server by default. */
+export function getServerChoices(
+  { serverArgument }: OperationSpec,
+  spec: OpSpec,
+  scenario: Scenario,
+): readonly NodeId[] {
+  const servers = expandNodeCounts(scenario).nodes.map(({ id }) => id)
+  return serverArgument ? getServerArgumentOptions(serverArgument, servers, spec.node ?? spec.to ?? servers[0]) : []
 }
 
-/** With all that it takes: whom it names, and what. Who asks again and again counts by themselves. */
-export function completed(scenario: Scenario, operation: OperationSpec, line: OpSpec): OpSpec {
-  const { takes, serverArgument: names } = operation
-  const whom = namedBy(operation, line, scenario)
-  if (names?.in === 'value') {
-    const named = parseNodeIds(line.value).filter((id) => whom.includes(id))
-    return { ...line, value: line.value === undefined ? whom : named }
+/** Fills in a request's missing server argument and value. Repeating requests generate their own values. */
+export function withRequiredArgs(scenario: Scenario, operation: OperationSpec, spec: OpSpec): OpSpec {
+  const { takes, serverArgument } = operation
+  const choices = getServerChoices(operation, spec, scenario)
+  if (serverArgument?.in === 'value') {
+    const named = parseNodeIds(spec.value).filter((id) => choices.includes(id))
+    return { ...spec, value: spec.value === undefined ? choices : named }
   }
-  const isNamed = names === undefined || (line.key !== undefined && whom.includes(line.key))
-  // The first server often has a job of its own.
-  const key = isNamed ? line.key : names.in === 'pair' ? whom[0] : whom.at(-1)
-  const repeats = line.every !== undefined || line.poissonPerSecond !== undefined
-  const needsValue = takes.includes('value') && line.value === undefined && !repeats
+  const isKeyValid = serverArgument === undefined || (spec.key !== undefined && choices.includes(spec.key))
+  // Prefer the last server, because the first often has a special role.
+  const key = isKeyValid ? spec.key : serverArgument.in === 'pair' ? choices[0] : choices.at(-1)
+  const repeats = spec.every !== undefined || spec.poissonPerSecond !== undefined
+  const needsValue = takes.includes('value') && spec.value === undefined && !repeats
   return {
-    ...line,
+    ...spec,
     ...(key !== undefined && { key }),
     ...(needsValue && { value: nextUnusedValue(operation, scenario.workload ?? []) }),
   }

@@ -1,32 +1,32 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
-import { textOf } from './format-json.ts'
+import { prettyPrintJson } from './format-json.ts'
 
 const value = fc.jsonValue({ maxDepth: 5, stringUnit: 'binary' })
 
-test('it says the same, whatever it is', () => {
+test('round-trips any JSON value', () => {
   fc.assert(
     fc.property(value, (json) => {
-      expect(JSON.parse(textOf(json))).toEqual(JSON.parse(JSON.stringify(json)))
+      expect(JSON.parse(prettyPrintJson(json))).toEqual(JSON.parse(JSON.stringify(json)))
     }),
     { numRuns: 300 },
   )
 })
 
-test('tidied twice, it stays as it is', () => {
+test('is idempotent', () => {
   fc.assert(
     fc.property(value, (json) => {
-      expect(textOf(JSON.parse(textOf(json)))).toBe(textOf(json))
+      expect(prettyPrintJson(JSON.parse(prettyPrintJson(json)))).toBe(prettyPrintJson(json))
     }),
   )
 })
 
-test('what fits in a line of 100 columns is on one, and what does not is on several', () => {
+test('never puts an array or object on one line longer than 100 columns', () => {
   fc.assert(
     fc.property(value, (json) => {
-      // A text alone may be longer.
-      const flat = textOf(json)
+      // A single string may exceed the limit.
+      const flat = prettyPrintJson(json)
         .split('\n')
         .filter((line) => /^ *(?:"(?:[^"\\]|\\.)*": )?[[{]./.test(line))
       expect(flat.filter(({ length }) => length > 100)).toEqual([])
@@ -34,8 +34,8 @@ test('what fits in a line of 100 columns is on one, and what does not is on seve
   )
 })
 
-test('a scenario: its fields one below the other, a line of its script on one', () => {
-  const text = textOf(
+test('prints one line per scenario field and per intervention', () => {
+  const text = prettyPrintJson(
     JSON.parse(
       '{"v":1,"nodes":[{"id":"n1"},{"id":"n2"}],"endMs":1e4,"script":[{"atMs":10,"do":"crash","node":"n1"},' +
         '{"atMs":20.50,"do":"partition","sides":[["n1","c1"],["n2"]]},{"atMs":30,"do":"heal","all":true}],"expect":[]}',
@@ -55,16 +55,16 @@ test('a scenario: its fields one below the other, a line of its script on one', 
 `)
 })
 
-test('a line of exactly 100 columns is full', () => {
-  const text = (length: number) => textOf({ a: ['x'.repeat(length)] }).split('\n')[1]
+test('allows a line of exactly 100 columns', () => {
+  const text = (length: number) => prettyPrintJson({ a: ['x'.repeat(length)] }).split('\n')[1]
   expect(text(100 - '  "a": [""]'.length)).toHaveLength(100)
   expect(text(101 - '  "a": [""]'.length)).toBe('  "a": [')
 })
 
-test('every preset keeps its lines of a script on one line each', async () => {
+test('prints each intervention of scenario E3 on one line', async () => {
   const scenario = await loadScenario('E3')
-  const lines = textOf(scenario).split('\n')
-  for (const { atMs, do: act } of scenario.script) {
-    expect(lines.filter((line) => line.includes(`"atMs": ${atMs}, "do": "${act}"`))).not.toEqual([])
+  const lines = prettyPrintJson(scenario).split('\n')
+  for (const { atMs, do: kind } of scenario.script) {
+    expect(lines.filter((line) => line.includes(`"atMs": ${atMs}, "do": "${kind}"`))).not.toEqual([])
   }
 })

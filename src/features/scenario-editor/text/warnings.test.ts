@@ -2,25 +2,25 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { hintIn, messagesOf } from './hint.ts'
-import { readText } from './read.ts'
-import { textOf } from './format-json.ts'
+import { findScenarioWarning, getMessageTypes } from './warnings.ts'
+import { parseScenarioText } from './parse-scenario.ts'
+import { prettyPrintJson } from './format-json.ts'
 import { Run } from '../../../runtime/run.ts'
 
 const e3 = await loadScenario('E3')
 const protocol = await loadProtocol(e3.protocol)
 
-/** It can run, and this is said of it: the line, and what is marked there. */
-async function hinted(changes: Partial<Scenario>) {
-  const text = textOf({ ...e3, endMs: 5000, script: [], ...changes })
-  const read = await readText(text)
-  if (!('scenario' in read)) throw new Error(read.problem.message)
-  const hint = hintIn(text, read.scenario, protocol)
-  return hint && [text.slice(hint.from, hint.to), hint.message]
+/** Returns the marked text and the warning message for a valid scenario with `changes` applied. */
+async function getWarning(changes: Partial<Scenario>) {
+  const text = prettyPrintJson({ ...e3, endMs: 5000, script: [], ...changes })
+  const parsed = await parseScenarioText(text)
+  if (!('scenario' in parsed)) throw new Error(parsed.problem.message)
+  const warning = findScenarioWarning(text, parsed.scenario, protocol)
+  return warning && [text.slice(warning.from, warning.to), warning.message]
 }
 
 const request = { atMs: 100, client: 'c1', op: 'write', key: 'x' }
-const calm = { stops: [], beats: [], workload: [] }
+const empty = { stops: [], beats: [], workload: [] }
 
 test.each<[Partial<Scenario>, string, string]>([
   [
@@ -78,32 +78,32 @@ test.each<[Partial<Scenario>, string, string]>([
     '"at": [300, 200]',
     'clients[0].at has [300,200], which lies off the stage; expected two shares of it, from 0 to 1.',
   ],
-])('what will never happen is told with its place and the remedy', async (changes, stretch, message) => {
-  expect(await hinted({ ...calm, ...changes })).toEqual([stretch, message])
-  expect(await hinted({ ...calm, workload: [request] })).toBeNull()
+])('marks a part of the scenario that has no effect and suggests a fix', async (changes, marked, message) => {
+  expect(await getWarning({ ...empty, ...changes })).toEqual([marked, message])
+  expect(await getWarning({ ...empty, workload: [request] })).toBeNull()
 })
 
-// The last shop of A10 would open only when the others have closed.
-test.each(scenarioIds.filter((id) => id !== 'A10'))('in %s everything happens that is written', async (id) => {
+// A10 is excluded because its last shop is scheduled to open after the others have closed.
+test.each(scenarioIds.filter((id) => id !== 'A10'))('scenario %s has no warnings', async (id) => {
   const scenario = await loadScenario(id)
-  expect(hintIn(textOf(scenario), scenario, await loadProtocol(scenario.protocol))).toBeNull()
+  expect(findScenarioWarning(prettyPrintJson(scenario), scenario, await loadProtocol(scenario.protocol))).toBeNull()
 })
 
-const SEEN_US = 2_000_000
+const RUN_US = 2_000_000
 
 const scenarios = await Promise.all(scenarioIds.map(loadScenario))
-const ofEach = new Map(scenarios.map((scenario) => [scenario.protocol, scenario]))
+const byProtocol = new Map(scenarios.map((scenario) => [scenario.protocol, scenario]))
 
-test.each<[string, Scenario]>([...ofEach])('%s has all messages that are sent in it', async (_, scenario) => {
-  const its = await loadProtocol(scenario.protocol)
-  const { timeline, plan } = Run.create(scenario, its)
-  timeline.advanceTo(Math.min(SEEN_US, plan.endsAt))
+test.each<[string, Scenario]>([...byProtocol])('lists every message type that %s sends', async (_, scenario) => {
+  const loaded = await loadProtocol(scenario.protocol)
+  const { timeline, plan } = Run.create(scenario, loaded)
+  timeline.advanceTo(Math.min(RUN_US, plan.endsAt))
   const sent = timeline.trace.flatMap((event) => (event.kind === 'send' ? event.message.type : []))
-  const types = messagesOf(its)
+  const types = getMessageTypes(loaded)
   expect([...new Set(sent)].filter((type) => !types.includes(type))).toEqual([])
   expect(types.filter((type) => /^(?:start|op|.*Timeout)$/.test(type))).toEqual([])
 })
 
-test('also one that nobody answers', async () => {
-  expect(messagesOf(await loadProtocol('lock-service'))).toContain('wait')
+test('lists a message type that gets no reply', async () => {
+  expect(getMessageTypes(await loadProtocol('lock-service'))).toContain('wait')
 })

@@ -5,43 +5,43 @@ import { Icon } from '../../ui/components/Icon.tsx'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { open, keepDrafts } from './begin.ts'
-import { Board } from './board/Board.tsx'
-import { redo, undo, useDraft, type Draft } from './draft.ts'
-import { Settings } from './panel/Settings.tsx'
-import { runIt, type, writeAnew } from './run-draft.ts'
+import { openDraft, autosaveDrafts } from './open-draft.ts'
+import { EditorBoard } from './board/EditorBoard.tsx'
+import { redoDraft, undoDraft, useDraft, type ScenarioDraft } from './draft.ts'
+import { ScenarioSettings } from './panel/ScenarioSettings.tsx'
+import { runDraft, setDraftText, resetDraftText } from './run-draft.ts'
 import { NoticeBar } from '../../ui/notifications/NoticeBar.tsx'
-import { done, useBuilding } from './state.ts'
+import { finishEdit, useScenarioEditor } from './editor-store.ts'
 import { strings } from './strings.ts'
 import './build.css'
-import { hintIn } from './text/hint.ts'
-import { ScenarioText } from './text/ScenarioText.tsx'
-import { textOf } from './text/format-json.ts'
+import { findScenarioWarning } from './text/warnings.ts'
+import { JsonEditor } from './text/JsonEditor.tsx'
+import { prettyPrintJson } from './text/format-json.ts'
 import { createRun } from '../../ui/state/time-slicing.ts'
 import { unlimitedBudget } from '../../core/engine/budget.ts'
 
-/** A place to build, over the whole page; the run behind waits as it was. What is built stays when it is left. */
-export function Builder() {
+/** The full-page scenario editor. It pauses the current run, and the draft is kept when it closes. */
+export function ScenarioEditor() {
   const { player, protocol, origin } = useWorkspace()
-  const present = useDraft((drafting) => drafting.present)
+  const present = useDraft((state) => state.present)
   const openDrawer = useUi((ui) => ui.openDrawer)
   const close = () => openDrawer(null)
   useEffect(() => player.pause(), [player])
   useEffect(() => {
-    void open(protocol, origin)
-    return keepDrafts()
+    void openDraft(protocol, origin)
+    return autosaveDrafts()
   }, [protocol, origin])
   return (
     <FullPageDialog
-      label={strings.build()}
-      title={strings.build()}
+      label={strings.editorTitle()}
+      title={strings.editorTitle()}
       onClose={close}
       onKeyDown={onKeyDown}
-      actions={<Tools onClose={close} />}
+      actions={<EditorActions onClose={close} />}
     >
       <div className="builder flex min-h-0 flex-1 flex-col">
-        {present && <Building draft={present} />}
-        <output className="sr-only">{useBuilding((building) => building.said)}</output>
+        {present && <EditorTabs draft={present} />}
+        <output className="sr-only">{useScenarioEditor((state) => state.announcement)}</output>
         <NoticeBar />
       </div>
     </FullPageDialog>
@@ -54,36 +54,36 @@ function onKeyDown(event: KeyboardEvent<HTMLDialogElement>): void {
   const key = event.key.toLowerCase()
   if (key !== 'z' && key !== 'y') return
   event.preventDefault()
-  if (key === 'y' || event.shiftKey) goForward()
-  else goBack()
+  if (key === 'y' || event.shiftKey) redo()
+  else undo()
 }
 
-const goBack = () => {
-  undo()
-  done(strings.undone())
+const undo = () => {
+  undoDraft()
+  finishEdit(strings.undone())
 }
-const goForward = () => {
-  redo()
-  done(strings.redone())
+const redo = () => {
+  redoDraft()
+  finishEdit(strings.redone())
 }
 
-function Tools({ onClose }: { onClose: () => void }) {
+function EditorActions({ onClose }: { onClose: () => void }) {
   const opener = useOpener()
   const canUndo = useDraft(({ past }) => past.length > 0)
   const canRedo = useDraft(({ future }) => future.length > 0)
   return (
     <div className="ms-auto flex shrink-0 items-center gap-1">
-      <Button aria-label={strings.undo()} disabled={!canUndo} onClick={goBack}>
+      <Button aria-label={strings.undo()} disabled={!canUndo} onClick={undo}>
         <Icon name="undo" />
       </Button>
-      <Button aria-label={strings.redo()} disabled={!canRedo} onClick={goForward}>
+      <Button aria-label={strings.redo()} disabled={!canRedo} onClick={redo}>
         <Icon name="redo" />
       </Button>
-      <Button variant="filled" className="mx-1 text-14" onClick={() => void runIt(opener)}>
+      <Button variant="filled" className="mx-1 text-14" onClick={() => void runDraft(opener)}>
         <span className="hidden tablet:block">
           <Icon name="play" size={18} />
         </span>
-        {strings.runIt()}
+        {strings.runDraft()}
       </Button>
       <Button aria-label={strings.close()} aria-keyshortcuts="Escape" onClick={onClose}>
         <Icon name="close" />
@@ -92,26 +92,26 @@ function Tools({ onClose }: { onClose: () => void }) {
   )
 }
 
-const ways = [
-  ['hand', strings.byHand],
-  ['text', strings.asText],
+const tabs = [
+  ['hand', strings.boardTab],
+  ['text', strings.textTab],
 ] as const
 
-const panel = 'relative min-h-0 flex-1 overflow-y-auto -outline-offset-3'
+const panelClass = 'relative min-h-0 flex-1 overflow-y-auto -outline-offset-3'
 
-function Building({ draft }: { draft: Draft }) {
+function EditorTabs({ draft }: { draft: ScenarioDraft }) {
   const { scenario, protocol } = draft
-  const tab = useBuilding((building) => building.tab)
+  const tab = useScenarioEditor((state) => state.tab)
   // The board simulates only a fixed number of steps, and must also show a draft that is too large to run.
   const run = useMemo(() => createRun(scenario, protocol, undefined, unlimitedBudget), [scenario, protocol])
   return (
     <Tabs
       selectedKey={tab}
-      onSelectionChange={(key) => useBuilding.setState({ tab: key as typeof tab, menu: null })}
+      onSelectionChange={(key) => useScenarioEditor.setState({ tab: key as typeof tab, menu: null })}
       className="flex min-h-0 flex-1 flex-col"
     >
-      <TabList aria-label={strings.howToBuild()} className="flex shrink-0 border-b border-line bg-panel px-1.5">
-        {ways.map(([id, title]) => (
+      <TabList aria-label={strings.tabs()} className="flex shrink-0 border-b border-line bg-panel px-1.5">
+        {tabs.map(([id, title]) => (
           <Tab
             key={id}
             id={id}
@@ -121,34 +121,34 @@ function Building({ draft }: { draft: Draft }) {
           </Tab>
         ))}
       </TabList>
-      <TabPanel id="hand" className={panel}>
+      <TabPanel id="hand" className={panelClass}>
         <div className="builder-by-hand">
-          <Board run={run} />
+          <EditorBoard run={run} />
           <section aria-label={strings.settings()} className="builder-settings p-5">
-            <Settings plan={run.plan} />
+            <ScenarioSettings plan={run.plan} />
           </section>
         </div>
       </TabPanel>
-      <TabPanel id="text" className={panel}>
-        <AsText draft={draft} />
+      <TabPanel id="text" className={panelClass}>
+        <TextTab draft={draft} />
       </TabPanel>
     </Tabs>
   )
 }
 
-/** The draft as text; one with a mistake stays, whatever is done by hand meanwhile. */
-function AsText({ draft: { scenario, protocol, text, problem } }: { draft: Draft }) {
-  const written = useMemo(() => textOf(scenario), [scenario])
-  const shown = text ?? written
-  const hint = useMemo(() => hintIn(shown, scenario, protocol), [shown, scenario, protocol])
+/** Shows the draft as JSON. Invalid text stays as typed, even after edits on the board. */
+function TextTab({ draft: { scenario, protocol, text, problem } }: { draft: ScenarioDraft }) {
+  const generated = useMemo(() => prettyPrintJson(scenario), [scenario])
+  const shown = text ?? generated
+  const warning = useMemo(() => findScenarioWarning(shown, scenario, protocol), [shown, scenario, protocol])
   return (
     <div className="builder-as-text">
-      <ScenarioText text={shown} problem={problem} hint={hint} onText={(next) => void type(next)} />
+      <JsonEditor text={shown} problem={problem} warning={warning} onChange={(next) => void setDraftText(next)} />
       {problem && (
         <p className="flex flex-wrap items-center gap-x-3 text-14">
-          {strings.boardShows()}
-          <Button variant="outline" className="text-14" onClick={writeAnew}>
-            {strings.writeAnew()}
+          {strings.boardShowsLastValid()}
+          <Button variant="outline" className="text-14" onClick={resetDraftText}>
+            {strings.regenerateText()}
           </Button>
         </p>
       )}

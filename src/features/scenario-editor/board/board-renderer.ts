@@ -1,0 +1,237 @@
+import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
+import type { World } from '../../../core/engine/world.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { usesRingLayout } from '../../../view-model/scene/layout/ring-threshold.ts'
+import { distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import { layOutSmallCluster, type StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
+import { layOutLargeCluster } from '../../../view-model/scene/layout/ring-layout.ts'
+import type { LayoutNode } from '../../../view-model/scene/layout/stage-columns.ts'
+import type { StageBox } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { WriteRisks } from '../../../view-model/scene/node-storage.ts'
+import { buildScene, type Scene, type SceneNode } from '../../../view-model/scene/scene.ts'
+import { SvgNode } from '../../../ui/stage/draw/svg-node.ts'
+import { getRingMenuButtonPosition } from '../../../ui/stage/draw/ring-details.ts'
+import { MenuButton } from '../../../ui/stage/input/menu-button.ts'
+import { LinkLayer } from '../../../ui/stage/draw/link-layer.ts'
+import { Animator } from '../../../ui/stage/draw/animator.ts'
+import { NodeLayer } from '../../../ui/stage/draw/node-layer.ts'
+import type { BoardPosition } from '../edits/node-list.ts'
+import { strings } from '../strings.ts'
+import { getPlannedLink, type Plan } from '../../../core/engine/plan.ts'
+import { joinWithCommas } from '../../../view-model/scene/display-names.ts'
+import type { LinkModel } from '../../../view-model/scene/link-model.ts'
+import { getLinkOverrides, type LinkOverrides, getDefaultLinkDelay, type DelayRangeMs } from '../edits/links.ts'
+
+/** The simulated time that the board shows: just after all nodes have booted. */
+const PREVIEW_AT = msToMicros(1)
+/** Bounds the preview if the workload is huge. Some nodes may then not have booted yet. */
+const MAX_PREVIEW_STEPS = 1000
+
+const NO_RISKS: WriteRisks = new Map()
+
+/** Draws the editor's board with the stage's own layers, as the cluster will look at the start of its run. */
+export class BoardRenderer {
+  readonly nodes: NodeLayer
+  readonly links: LinkLayer
+  readonly menu: MenuButton
+  /** The handle that the user drags to another node to create a link. */
+  readonly linkHandle: MenuButton
+  private readonly svg: SVGSVGElement
+  private readonly draftLink: SvgNode<'line'>
+  private box: StageBox | undefined
+  private run: Run | undefined
+  private world: World | undefined
+  private layout: StageLayout | undefined
+  private scene: Pick<Scene, 'nodes' | 'links'> | undefined
+  private dragged: { readonly id: NodeId; readonly position: Point } | undefined
+  private hovered: NodeId | undefined
+
+  constructor(svg: SVGSVGElement) {
+    this.svg = svg
+    const layer = (name: string): SvgNode<'g'> => {
+      const group = new SvgNode('g', name)
+      svg.append(group.node)
+      return group
+    }
+    const [wires, signs, under] = [layer('wires'), layer('signs'), layer('under')]
+    this.links = new LinkLayer(wires, signs)
+    this.draftLink = wires.add('line', 'new-wire').show(false)
+    // The board is static, so animations are always skipped.
+    this.nodes = new NodeLayer(layer('nodes'), under, () => new Animator(() => true))
+    const overlay = layer('overlay')
+    this.menu = new MenuButton(overlay)
+    this.linkHandle = new MenuButton(overlay, LINK_ICON_PATH, (node) => strings.linkFrom({ node }))
+  }
+
+  resize(box: StageBox): void {
+    this.box = box
+    this.updateLayout()
+  }
+
+  show(run: Run): void {
+    this.run = run
+    const { timeline } = run
+    for (let step = 0; step < MAX_PREVIEW_STEPS && timeline.frontier.at <= PREVIEW_AT; step++) timeline.advanceStep()
+    this.world = timeline.worldAt(timeline.momentAt(Math.min(PREVIEW_AT, timeline.frontier.at)))
+    this.updateLayout()
+  }
+
+  select(id: NodeId | undefined): void {
+    for (const element of this.nodes.elements()) element.removeAttribute('data-selected')
+    if (id !== undefined) this.nodes.getElement(id)?.setAttribute('data-selected', 'true')
+    this.hover(id)
+  }
+
+  /** Highlights a node and shows its menu button and link handle. */
+  hover(id: NodeId | undefined): void {
+    this.hovered = id
+    this.nodes.setHovered(id === undefined ? [] : [id])
+    this.placeButtons()
+  }
+
+  /** False in the ring layout, where positions are fixed. */
+  get canMove(): boolean {
+    return this.layout?.ringSlots === undefined
+  }
+
+  /** Draws a node at `position`, in SVG pixels. `undefined` ends the drag. */
+  drag(id: NodeId, position: Point | undefined): void {
+    this.dragged = position && { id, position }
+    this.render()
+  }
+
+  /** Draws the link being dragged out of `from`, snapping to a node under `to`. `undefined` hides it. */
+  previewLink(from: NodeId, to: Point | undefined): void {
+    const start = this.positions().get(from)
+    const target = to && this.nodeAt(to)
+    for (const element of this.nodes.elements()) element.toggleAttribute('data-aimed', false)
+    this.draftLink.show(start !== undefined && to !== undefined)
+    if (!start || !to) return
+    const end = target !== undefined && target !== from ? (this.positions().get(target) ?? to) : to
+    this.draftLink.setAll({ x1: start.x, y1: start.y, x2: end.x, y2: end.y })
+    if (target !== from && target !== undefined) this.nodes.getElement(target)?.toggleAttribute('data-aimed', true)
+  }
+
+  nodeAt(point: Point): NodeId | undefined {
+    const radius = this.layout?.sizes.radius ?? 0
+    return [...this.positions()].find(([, position]) => distance(position, point) <= radius + 8)?.[0]
+  }
+
+  toBoardPosition({ x, y }: Point): BoardPosition {
+    const { width = 1, height = 1 } = this.box ?? {}
+    return [x / width, y / height]
+  }
+
+  boardPositions(): ReadonlyMap<NodeId, BoardPosition> {
+    return new Map([...(this.layout?.positions ?? [])].map(([id, position]) => [id, this.toBoardPosition(position)]))
+  }
+
+  positions(): ReadonlyMap<NodeId, Point> {
+    const { layout, dragged } = this
+    const positions = layout?.positions ?? new Map<NodeId, Point>()
+    return dragged ? new Map([...positions, [dragged.id, dragged.position]]) : positions
+  }
+
+  private updateLayout(): void {
+    const { run, box } = this
+    if (!run || !box) return
+    const layoutNodes = run.plan.nodes.map(({ id, client, at }): LayoutNode => ({
+      id,
+      client,
+      ...(at && { at }),
+    }))
+    const layOut = usesRingLayout(layoutNodes.length) ? layOutLargeCluster : layOutSmallCluster
+    this.layout = layOut(layoutNodes, [], box)
+    const { sizes } = this.layout
+    this.svg.style.setProperty('--u', String(sizes.unit))
+    this.svg.style.setProperty('--small', `${sizes.small}px`)
+    this.svg.toggleAttribute('data-crowded', sizes.crowded)
+    this.render()
+  }
+
+  private render(): void {
+    const { run, world, layout } = this
+    if (!run || !world || !layout) return
+    const { plan } = run
+    const positions = this.positions()
+    const scene = buildScene({
+      world,
+      at: PREVIEW_AT,
+      plan,
+      trace: [],
+      eventCount: 0,
+      risks: NO_RISKS,
+      layout,
+      positions,
+      motion: false,
+    })
+    const links = scene.links.map((link) => decorateLink(link, plan))
+    const nodes = scene.nodes.map((node) => decorateNode(node, plan))
+    this.scene = { nodes, links }
+    this.links.draw(links, positions, layout)
+    this.nodes.draw(nodes, layout)
+    this.placeButtons()
+  }
+
+  private placeButtons(): void {
+    const { layout, hovered } = this
+    const position = hovered === undefined ? undefined : this.positions().get(hovered)
+    const node = this.scene?.nodes.find(({ model }) => model.id === hovered)
+    if (!layout || !position || !node || hovered === undefined) {
+      this.menu.hide()
+      this.linkHandle.hide()
+      return
+    }
+    const { name } = node.model
+    const slot = layout.ringSlots?.get(hovered)
+    const offset = layout.sizes.radius * 0.72 + 9 * layout.sizes.unit
+    const below = slot
+      ? getRingMenuButtonPosition(position, slot, layout.sizes)
+      : { x: position.x + offset, y: position.y + offset }
+    const above = { x: position.x + (below.y - position.y), y: position.y - (below.x - position.x) }
+    const target = { kind: 'node', id: hovered } as const
+    this.menu.show(target, name, below.x, below.y)
+    this.linkHandle.show(target, name, above.x, above.y)
+  }
+}
+
+/** An icon of two nodes joined by a line. */
+const LINK_ICON_PATH =
+  'M-7,4.5 a2.5,2.5 0 1 0 5,0 a2.5,2.5 0 1 0 -5,0 M2,-4.5 a2.5,2.5 0 1 0 5,0 a2.5,2.5 0 1 0 -5,0 M-2.6,2.8 L2.6,-2.8'
+
+/** Labels a link with its overrides. Its accessible title always includes the delay. */
+function decorateLink(link: LinkModel, plan: Plan): LinkModel {
+  const { scenario, nodes } = plan
+  const { a, b } = link
+  const directions = [getLinkOverrides(scenario, a, b), getLinkOverrides(scenario, b, a)]
+  const faultLabel = [...new Set(directions.map(formatOverrides))].filter((text) => text !== '').join(' · ')
+  const lineStyle = directions.some(({ lossPct }) => lossPct)
+    ? 'lossy'
+    : directions.some(({ delayMs }) => delayMs)
+      ? 'slow'
+      : 'plain'
+  const ends = nodes.filter(({ id }) => id === a || id === b)
+  const delay = faultLabel || formatDelay(getDefaultLinkDelay(scenario, ...ends))
+  const hasRandomDelay = ends.some((from) =>
+    ends.some((to) => from !== to && getPlannedLink(plan, from, to).extraDelays?.length),
+  )
+  const description = hasRandomDelay ? strings.withExtraDelay({ delay }) : delay
+  return { ...link, lineStyle, faultLabel, title: strings.linkTitle({ link: link.name, what: description }) }
+}
+
+const formatOverrides = ({ delayMs, lossPct }: LinkOverrides): string =>
+  [
+    ...(delayMs ? [formatDelay(delayMs)] : []),
+    ...(lossPct === undefined ? [] : [strings.lossText({ share: lossPct })]),
+  ].join(' · ')
+
+const formatDelay = ([min, max]: DelayRangeMs): string =>
+  min === max ? strings.exactDelay({ ms: min }) : strings.delayText({ min, max })
+
+/** Labels a node with its region instead of run-time status such as unsaved data. */
+function decorateNode(node: SceneNode, { nodes }: Plan): SceneNode {
+  const { model } = node
+  const region = nodes.find(({ id }) => id === model.id)?.region ?? ''
+  const title = joinWithCommas([model.name, model.label, region].filter((part) => part !== ''))
+  return { ...node, model: { ...model, faultLabel: region, title } }
+}

@@ -1,0 +1,35 @@
+import { create } from 'zustand'
+import type { NodeId } from '../../core/engine/protocol.ts'
+import { useUi, type MenuAnchor } from '../../ui/state/ui-store.ts'
+import type { BoardPosition } from './edits/node-list.ts'
+
+/** A pointer target on the editor's board: a node, a link or an empty spot. */
+export type BoardTarget =
+  | { readonly kind: 'node'; readonly id: NodeId }
+  | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId }
+  | { readonly kind: 'ground'; readonly at: BoardPosition }
+
+interface EditorState {
+  readonly tab: 'hand' | 'text'
+  readonly selected: NodeId | null
+  readonly menu: { readonly target: BoardTarget; readonly anchor: MenuAnchor; readonly isLinking: boolean } | null
+  /** A description of the last edit, for screen readers. */
+  readonly announcement: string
+}
+
+/** The scenario editor's UI state. The draft itself is in `useDraft`. */
+export const useScenarioEditor = create<EditorState>()(() => ({
+  tab: 'hand',
+  selected: null,
+  menu: null,
+  announcement: '',
+}))
+
+/** Shows why an edit was rejected. The notice stays until it is dismissed or another edit succeeds. */
+export const showEditError = (text: string): void => useUi.getState().setNotice({ text, actions: [] })
+
+/** Announces a successful edit, closes the context menu and clears any error notice. */
+export function finishEdit(announcement = ''): void {
+  useScenarioEditor.setState({ announcement, menu: null })
+  useUi.setState(({ notice }) => ({ notice: notice?.actions.length === 0 ? null : notice }))
+}

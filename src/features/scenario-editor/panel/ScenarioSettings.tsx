@@ -1,0 +1,216 @@
+import { Suspense, use, useMemo } from 'react'
+import { loadProtocolTitles } from '../../../content/protocol-registry.ts'
+import type { Protocol } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import type { Scenario } from '../../../core/engine/scenario.ts'
+import { hasExtraDelays } from '../../../runtime/batch/jitter.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Section } from '../../../ui/components/Section.tsx'
+import { withSetting } from '../../../core/engine/setting.ts'
+import { ConfigWarnings, ProtocolKnobs } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
+import { setDraftProtocol, resumeDraft, startNewDraft } from '../open-draft.ts'
+import { createBoardCommands } from '../board/commands.ts'
+import { applyEdit, useDraft } from '../draft.ts'
+import { useScenarioEditor } from '../editor-store.ts'
+import { strings } from '../strings.ts'
+import { SelectRow, TextField, NumberRow, RangeRow } from '../../../ui/components/form-fields.tsx'
+import { NodeSettings } from './NodeSettings.tsx'
+import { setNetworkDefaults, setRegionDelay, getDefaultLinkDelay } from '../edits/links.ts'
+import { getRegions } from '../edits/node-list.ts'
+import { omit } from '../../../lib/omit.ts'
+import { addWorkloadOp, getAvailableOperations } from '../edits/workload.ts'
+import { RequestEditor } from './RequestEditor.tsx'
+
+/** The form for the parts of a scenario that the board does not show. */
+export function ScenarioSettings({ plan }: { plan: Plan }) {
+  const { scenario, protocol, config } = plan
+  const selected = useScenarioEditor((state) => state.selected)
+  const commands = useMemo(() => createBoardCommands(plan, () => new Map()), [plan])
+  return (
+    <>
+      {selected !== null && <NodeSettings id={selected} plan={plan} commands={commands} />}
+      <Section title={strings.scenario()}>
+        <TextField
+          label={strings.title()}
+          value={scenario.title}
+          onChange={(title) => applyEdit((current) => ({ ...current, title: title || strings.defaultTitle() }))}
+        />
+        {/* The fallback has the same height, so the fields below do not shift under the pointer. */}
+        <Suspense fallback={<ProtocolSelect protocol={protocol} titles={new Map()} />}>
+          <LoadedProtocolSelect protocol={protocol} />
+        </Suspense>
+        <ConfigWarnings plan={plan} config={config} servers={plan.nodes.filter(({ client }) => !client).length} />
+        <DraftSwitcher current={scenario} />
+      </Section>
+      <Workload plan={plan} />
+      <ScriptSummary plan={plan} />
+      <Network scenario={scenario} />
+      <Section title={strings.run()}>
+        <NumberRow
+          label={strings.end()}
+          unit={strings.ms()}
+          value={scenario.endMs}
+          min={1}
+          onChange={(endMs) => applyEdit((current) => ({ ...current, endMs }))}
+        />
+        <NumberRow
+          label={strings.pace()}
+          unit={strings.paceUnit()}
+          value={Math.round(plan.pace * 100) / 100}
+          min={0.001}
+          onChange={(pace) => applyEdit((current) => ({ ...current, pace }))}
+        />
+        <NumberRow
+          label={strings.seed()}
+          value={scenario.seed}
+          max={Number.MAX_SAFE_INTEGER}
+          onChange={(seed) => applyEdit((current) => ({ ...current, seed: Math.round(seed) }))}
+        />
+      </Section>
+      <ProtocolKnobs
+        protocol={protocol}
+        config={config}
+        onSet={(setting) => applyEdit((current) => withSetting(current, setting))}
+      />
+    </>
+  )
+}
+
+/** Starts a new draft or resumes another one. The current draft is kept. */
+function DraftSwitcher({ current }: { current: Scenario }) {
+  const otherDrafts = useDraft((state) => state.otherDrafts)
+  return (
+    <div className="-ms-3 mt-1 flex flex-col items-start">
+      <Button className="text-14" onClick={startNewDraft}>
+        {strings.newDraft()}
+      </Button>
+      {otherDrafts
+        .filter(({ scenario }) => scenario !== current)
+        .map((draft, index) => (
+          // oxlint-disable-next-line react/no-array-index-key -- drafts can have the same title
+          <Button key={index} className="text-start text-14" onClick={() => resumeDraft(draft)}>
+            {strings.resumeDraft({ title: draft.scenario.title, protocol: translate(draft.protocol.title) })}
+          </Button>
+        ))}
+    </div>
+  )
+}
+
+const LoadedProtocolSelect = ({ protocol }: { protocol: Protocol }) => (
+  <ProtocolSelect protocol={protocol} titles={use(loadProtocolTitles())} />
+)
+
+function ProtocolSelect({ protocol, titles }: { protocol: Protocol; titles: ReadonlyMap<string, string> }) {
+  const all = new Map(titles).set(protocol.id, protocol.title)
+  const choices = [...all].map(([value, title]) => ({ value, label: translate(title) }))
+  return (
+    <SelectRow
+      label={strings.protocol()}
+      value={protocol.id}
+      choices={choices.toSorted((a, b) => a.label.localeCompare(b.label))}
+      onChange={(other) => void setDraftProtocol(other)}
+    />
+  )
+}
+
+/** Shows the number of interventions and stops in the draft, with buttons to remove them. */
+function ScriptSummary({ plan: { scenario } }: { plan: Plan }) {
+  const { script, stops = [] } = scenario
+  return (
+    <Section title={strings.script()}>
+      {script.length === 0 && stops.length === 0 && <p className="text-14 text-muted">{strings.noScript()}</p>}
+      {script.length > 0 && (
+        <RemovableRow
+          text={strings.interventionCount({ count: script.length })}
+          label={strings.removeScript()}
+          onRemove={() => applyEdit((current) => ({ ...current, script: [] }))}
+        />
+      )}
+      {stops.length > 0 && (
+        <RemovableRow
+          text={strings.stops({ count: stops.length })}
+          label={strings.removeStops()}
+          onRemove={() => applyEdit((current) => omit(current, 'stops'))}
+        />
+      )}
+    </Section>
+  )
+}
+
+function RemovableRow({ text, label, onRemove }: { text: string; label: string; onRemove: () => void }) {
+  return (
+    <p className="flex items-center justify-between gap-3 border-b border-line text-14">
+      {text}
+      <Button className="text-14" aria-label={label} onClick={onRemove}>
+        {strings.removeItem()}
+      </Button>
+    </p>
+  )
+}
+
+/** Edits the default link delays and loss, and the delays between regions. */
+function Network({ scenario }: { scenario: Scenario }) {
+  const regions = getRegions(scenario)
+  const pairs = regions.flatMap((a, i) => regions.slice(i + 1).map((b) => [a, b] as const))
+  return (
+    <>
+      <Section title={strings.network()}>
+        <RangeRow
+          label={strings.delay()}
+          unit={strings.ms()}
+          value={getDefaultLinkDelay(scenario)}
+          onChange={(delayMs) => applyEdit((current) => setNetworkDefaults(current, { delayMs }))}
+        />
+        <RangeRow
+          label={strings.clientDelay()}
+          unit={strings.ms()}
+          value={getDefaultLinkDelay(scenario, { client: true })}
+          onChange={(clientDelayMs) => applyEdit((current) => setNetworkDefaults(current, { clientDelayMs }))}
+        />
+        {hasExtraDelays(scenario.network) && <p className="text-14 text-muted">{strings.extraDelays()}</p>}
+        <NumberRow
+          label={strings.loss()}
+          unit={strings.percent()}
+          value={scenario.network?.lossPct ?? 0}
+          max={100}
+          onChange={(lossPct) => applyEdit((current) => setNetworkDefaults(current, { lossPct }))}
+        />
+      </Section>
+      <Section title={strings.regions()}>
+        {pairs.length === 0 && <p className="text-14 text-muted">{strings.noRegions()}</p>}
+        {pairs.map(([a, b]) => (
+          <RangeRow
+            key={`${a} ${b}`}
+            label={strings.between({ a, b })}
+            unit={strings.ms()}
+            value={getDefaultLinkDelay(scenario, { region: a }, { region: b })}
+            onChange={(delayMs) => applyEdit((current) => setRegionDelay(current, a, b, delayMs))}
+          />
+        ))}
+      </Section>
+    </>
+  )
+}
+
+function Workload({ plan }: { plan: Plan }) {
+  const { workload, scenario, protocol } = plan
+  return (
+    <Section title={strings.workload()}>
+      {workload.length === 0 && <p className="text-14 text-muted">{strings.noRequests()}</p>}
+      <ul>
+        {workload.map((spec, index) => (
+          // oxlint-disable-next-line react/no-array-index-key -- requests have no ids
+          <li key={index}>
+            <RequestEditor plan={plan} spec={spec} index={index} />
+          </li>
+        ))}
+      </ul>
+      {getAvailableOperations(scenario, protocol).length > 0 && (
+        <Button variant="outline" className="mt-3 text-14" onClick={() => applyEdit(addWorkloadOp)}>
+          {strings.addRequest()}
+        </Button>
+      )}
+    </Section>
+  )
+}

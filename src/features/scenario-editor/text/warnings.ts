@@ -1,0 +1,138 @@
+import { parseTree } from 'jsonc-parser'
+import type { Protocol } from '../../../core/engine/protocol.ts'
+import { formatChoices } from '../../../core/engine/errors.ts'
+import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
+import { engineNotes } from '../../../core/engine/trace.ts'
+import { hasClient, isSameNodeId, expandNodeCounts } from '../edits/node-list.ts'
+import { locateJsonPath } from './parse-json.ts'
+import { toTextProblem, type ScenarioTextProblem } from './parse-scenario.ts'
+import { strings } from './strings.ts'
+import { getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
+
+interface Warning {
+  readonly path: string
+  readonly message: string
+}
+
+/** Returns the first part of a valid scenario that can have no effect as written, or `null`. */
+export function findScenarioWarning(text: string, scenario: Scenario, protocol: Protocol): ScenarioTextProblem | null {
+  const { workload = [], script, stops = [], beats = [] } = scenario
+  const [warning] = [
+    ...checkPositions(scenario),
+    ...workload.flatMap((spec, i) => checkRequest(spec, `workload[${i}]`, scenario, protocol)),
+    ...script.flatMap((intervention, i) => [
+      ...checkTime(intervention.atMs, `script[${i}].atMs`, scenario),
+      ...checkIntervention(intervention, `script[${i}]`, scenario, protocol),
+    ]),
+    ...stops.flatMap(({ when }, i) =>
+      typeof when === 'number'
+        ? checkTime(when, `stops[${i}].when`, scenario)
+        : checkNoteId(when.note, `stops[${i}].when.note`, protocol),
+    ),
+    ...beats.flatMap(({ atMs }, i) => checkTime(atMs, `beats[${i}].atMs`, scenario)),
+  ]
+  const root = warning && parseTree(text)
+  return root
+    ? toTextProblem(text, warning.path, { ...locateJsonPath(root, warning.path), message: warning.message })
+    : null
+}
+
+const checkPositions = (scenario: Scenario): readonly Warning[] =>
+  (['nodes', 'clients'] as const).flatMap((field) =>
+    expandNodeCounts(scenario)[field].flatMap(({ at }, i) => {
+      const place = `${field}[${i}].at`
+      return at?.some((fraction) => fraction < 0 || fraction > 1)
+        ? [{ path: place, message: strings.offStage({ place, at: JSON.stringify(at) }) }]
+        : []
+    }),
+  )
+
+function checkIntervention(
+  intervention: Intervention,
+  path: string,
+  scenario: Scenario,
+  protocol: Protocol,
+): readonly Warning[] {
+  if (intervention.do === 'op')
+    return [...checkRecipient(intervention, path, scenario), ...checkKey(intervention, path, protocol)]
+  if ('type' in intervention && intervention.type !== undefined) {
+    const types = getMessageTypes(protocol)
+    const place = `${path}.type`
+    const type = JSON.stringify(intervention.type)
+    if (!types.includes(intervention.type))
+      return [{ path: place, message: strings.noSuchMessage({ place, type, types: formatChoices(types) }) }]
+  }
+  if (intervention.do === 'partition' && intervention.sides.filter(({ length }) => length > 0).length < 2) {
+    const place = `${path}.sides`
+    return [{ path: place, message: strings.oneSidedPartition({ place }) }]
+  }
+  if (
+    'from' in intervention &&
+    intervention.from !== undefined &&
+    intervention.to !== undefined &&
+    isSameNodeId(intervention.from, intervention.to)
+  ) {
+    const place = `${path}.to`
+    return [{ path: place, message: strings.sameEndpoints({ place }) }]
+  }
+  return []
+}
+
+function checkNoteId(note: string, place: string, { noteTemplates }: Protocol): readonly Warning[] {
+  const notes = [...Object.keys(noteTemplates), ...engineNotes]
+  return notes.includes(note)
+    ? []
+    : [
+        {
+          path: place,
+          message: strings.noSuchNote({ place, note: JSON.stringify(note), notes: formatChoices(notes) }),
+        },
+      ]
+}
+
+function checkRequest(spec: OpSpec, path: string, scenario: Scenario, protocol: Protocol): readonly Warning[] {
+  const { atMs = 0, untilMs = Infinity, every, poissonPerSecond } = spec
+  const place = `${path}.untilMs`
+  const isEmptyRange = (every ?? poissonPerSecond) !== undefined && untilMs <= atMs
+  return [
+    ...checkTime(atMs, `${path}.atMs`, scenario),
+    ...(isEmptyRange ? [{ path: place, message: strings.emptyTimeRange({ place, untilMs, atMs }) }] : []),
+    ...checkRecipient(spec, path, scenario),
+    ...checkKey(spec, path, protocol),
+  ]
+}
+
+/** Warns about a client read or write that needs a key but has none. */
+function checkKey({ op, key }: Pick<OpSpec, 'op' | 'key'>, path: string, { operations }: Protocol): readonly Warning[] {
+  const { semantics, takes } = operations.find((operation) => operation.op === op) ?? {}
+  const place = `${path}.key`
+  return key === undefined && semantics !== undefined && takes?.includes('key')
+    ? [{ path: place, message: strings.noKey({ place }) }]
+    : []
+}
+
+function checkTime(at: unknown, place: string, { endMs }: Scenario): readonly Warning[] {
+  return typeof at === 'number' && at > endMs ? [{ path: place, message: strings.afterEnd({ place, at, endMs }) }] : []
+}
+
+function checkRecipient({ to, node }: Pick<OpSpec, 'to' | 'node'>, path: string, scenario: Scenario) {
+  const servers = formatChoices(expandNodeCounts(scenario).nodes.map(({ id }) => id))
+  return Object.entries({ to, node }).flatMap(([field, id]): readonly Warning[] => {
+    if (id === undefined || !hasClient(scenario, id)) return []
+    const place = `${path}.${field}`
+    return [{ path: place, message: strings.clientAsRecipient({ place, client: JSON.stringify(id), servers }) }]
+  })
+}
+
+/** Returns the message types that the protocol's state machines handle. */
+export function getMessageTypes({ roles, timers, source }: Protocol): readonly string[] {
+  const nonMessages = new Set(['*', 'start', 'op', ...timers.map((timer) => `${timer}Timeout`)])
+  const states = Object.values(roles).flatMap(({ machine }) => [machine.root, ...getDescendantStates(machine.root)])
+  const handled = new Set(states.flatMap(({ transitions }) => [...transitions.keys()]))
+  // A student program's statechart accepts any event, so read the types from its handlers.
+  for (const handler of Object.keys(source?.handlers ?? {})) {
+    if (handler.startsWith('on ')) handled.add(handler.slice('on '.length))
+  }
+  return [...handled].filter((type) => !nonMessages.has(type))
+}
