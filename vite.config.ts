@@ -9,7 +9,7 @@ import { preloads } from './scripts/config/preload.js'
 import { protocolIds } from './scripts/config/protocol-ids.js'
 import { scenarioCards } from './scripts/config/scenario-cards.js'
 import { version } from './scripts/version.mjs'
-import { brokerAt, hostedAt } from './src/features/share/reachability.ts'
+import { parseBrokerUrl, parseHostedUrl } from './src/features/share/reachability.ts'
 
 /** How long plugins take on a slow machine is no fault, and nobody who starts the page can mend it. */
 const checks = { bundlerTimings: false }
@@ -26,7 +26,7 @@ function named(read: (text?: string) => string, variable: string): string {
 
 export default defineConfig(({ mode }) => ({
   define: {
-    'import.meta.env.FAULTLINE_URL': JSON.stringify(named(hostedAt, 'FAULTLINE_URL')),
+    'import.meta.env.FAULTLINE_URL': JSON.stringify(named(parseHostedUrl, 'FAULTLINE_URL')),
     'import.meta.env.FAULTLINE_VERSION': JSON.stringify(version),
   },
   // Relative, so that the build can be hosted under any path.
@@ -38,7 +38,7 @@ export default defineConfig(({ mode }) => ({
     scenarioCards(),
     book(),
     preloads(),
-    contentSecurityPolicy(named(brokerAt, 'FAULTLINE_BROKER')),
+    contentSecurityPolicy(named(parseBrokerUrl, 'FAULTLINE_BROKER')),
     'VITEST' in process.env && interpreterInline(),
   ],
   // A worker that plays runs loads the one protocol that it needs.

@@ -11,7 +11,7 @@ import { WebSocket } from 'ws'
 import { generateSecret } from '../src/features/classroom/broker-connection.ts'
 import { hostRoom, type BrokerOptions, type RoomHostError } from '../src/features/classroom/lecturer/room-host.ts'
 import { createRoomClient } from '../src/features/classroom/student/room-client.ts'
-import { brokerAt } from '../src/features/share/reachability.ts'
+import { parseBrokerUrl } from '../src/features/share/reachability.ts'
 import { countVotesByOption } from '../src/runtime/classroom/inbox.ts'
 import { deriveMqttClientId, broadcastTopic, voteTopic } from '../src/runtime/classroom/room-code.ts'
 import { createLecturerState } from '../src/runtime/classroom/lecturer.ts'
@@ -228,7 +228,7 @@ test('phones are told the address of the Wi-Fi, not that of a container or of th
 })
 
 test('a broker is named by its WebSocket, and without a password', () => {
-  expect(['', ' wss://course.example/mqtt '].map(brokerAt)).toEqual(['', 'wss://course.example/mqtt'])
+  expect(['', ' wss://course.example/mqtt '].map(parseBrokerUrl)).toEqual(['', 'wss://course.example/mqtt'])
   for (const named of ['mqtt://course.example', 'wss://me:secret@course.example', 'course.example'])
-    expect(() => brokerAt(named)).toThrow('FAULTLINE_BROKER')
+    expect(() => parseBrokerUrl(named)).toThrow('FAULTLINE_BROKER')
 })

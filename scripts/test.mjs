@@ -23,7 +23,7 @@ const { whole: isWhole } = parseArgs({ options: { whole: { type: 'boolean', defa
 const longest = [
   'src/features/book/interactive/lab-link.test.ts',
   'src/features/runs/compare/fix-summary.test.ts',
-  'src/features/share/foreign.test.ts',
+  'src/features/share/untrusted-input.test.ts',
   'src/content/knobs-and-rules.test.ts',
   'src/core/checkers/sequential/check.random.test.ts',
   'src/view-model/essay/book.{played,numbers}*.test.ts',

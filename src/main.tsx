@@ -5,7 +5,7 @@ import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
 import { saveLastSlot, loadLastSlot, loadPresentation } from './features/saved-work/last-session.ts'
 import { readEmbeddedLink } from './features/saved-work/offline/embedded-link.ts'
-import { compareWithShared, complain } from './features/share/open.ts'
+import { verifySharedRun, showOpenError } from './features/share/open-link.ts'
 import { openRunOrLectureLink } from './features/lecture/open-any-link.ts'
 import { isTraceLink } from './features/trace-viewer/store.ts'
 import { visitedFlag } from './features/onboarding/visited.ts'
@@ -46,10 +46,10 @@ async function openAddress(): Promise<Workspace> {
     if (!hasLink && rung !== null) return await openWorkshop(rung)
     const work = await vouched(await openRunOrLectureLink(hash), query.get('figure-of'))
     // Whoever loads it again knows already.
-    if (!before) void compareWithShared(work)
+    if (!before) void verifySharedRun(work)
     return work
   } catch (error) {
-    await complain(error)
+    await showOpenError(error)
     return openDefaultWorkspace()
   }
 }
@@ -76,7 +76,7 @@ async function openLeft(): Promise<Workspace | undefined> {
     const { reopenAutosave: reopen } = await import('./features/saved-work/deserialize.ts')
     return await reopen(slot)
   } catch (error) {
-    await complain(error)
+    await showOpenError(error)
     return undefined
   }
 }

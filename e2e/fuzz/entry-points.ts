@@ -42,8 +42,8 @@ import { accepted, changed, changedText } from './mutate.ts'
 import type { Dice } from './rng.ts'
 import { clocked, documents, histories, lectures, links, scenarios } from './seed-corpus.ts'
 import { lookAt } from './exercise-run.ts'
-import { commandIn } from '../../src/features/share/embed/api.ts'
-import { obey } from '../../src/features/share/embed/post-message.ts'
+import { parseEmbedCommand } from '../../src/features/share/embed/api.ts'
+import { runEmbedCommand } from '../../src/features/share/embed/post-message.ts'
 
 /** Every way into the program from outside. What is `made` can be written down, and made smaller; `texts` are what somebody would send. */
 export interface EntryPoint {
@@ -327,10 +327,10 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
       await breathe()
       // Each is a task of its own, however many there are.
       for (const said of (JSON.parse(text) as unknown[]).slice(0, 100)) {
-        const command = commandIn(said)
+        const command = parseEmbedCommand(said)
         if (command?.type === 'open') {
           await ('link' in command ? openSharedLink(command.link) : openPreset(command.scenario, command.variant))
-        } else if (command) obey(command, work.player)
+        } else if (command) runEmbedCommand(command, work.player)
         await breathe()
       }
       return look(work, breathe)

@@ -15,7 +15,7 @@ import { ScenarioSources } from '../features/lesson/ScenarioSources.tsx'
 import { getGoalTask } from '../features/lesson/goal-task.ts'
 import { strings } from '../features/lesson/strings.ts'
 import '../features/lesson/lesson.css'
-import { useWholePage } from '../features/share/useLink.ts'
+import { useFullPageLinkProps } from '../features/share/useLink.ts'
 
 /** More letters than this are smaller, so that all have their place. */
 const LONG = 90
@@ -114,7 +114,7 @@ function NextPart({ part, onClick }: { part: LecturePart; onClick: () => void })
 /** Within another page: what a lesson goes on with needs the whole one. */
 function GoOnInFull({ fix }: { fix: string | undefined }) {
   return (
-    <a className="way way-fix" {...useWholePage()}>
+    <a className="way way-fix" {...useFullPageLinkProps()}>
       <span className="way-name">{strings.openInFaultline()}</span>
       {fix !== undefined && <span className="way-what">{strings.fixIs({ fix })}</span>}
     </a>

@@ -9,7 +9,7 @@ import { openLecturePart } from '../features/lecture/open-part.ts'
 import { changeSetting } from '../features/inspector/settings/change-setting.ts'
 import { serializeWorkspace } from '../features/saved-work/serialize.ts'
 import { openFileContent, restoreWorkspace } from '../features/saved-work/deserialize.ts'
-import { linkTo } from '../features/share/linkTo.ts'
+import { createWorkspaceLink } from '../features/share/workspace-link.ts'
 import { openPreset, openSharedLink, type Workspace } from '../ui/state/workspace.ts'
 import { addFixRun } from '../features/lesson/compare-fix.tsx'
 import { listStops } from '../features/stop-editor/stops.ts'
@@ -42,7 +42,7 @@ async function demo(): Promise<Workspace> {
 const toldBy = (work: Workspace) => ({ title: getWorkspaceTitle(work), stops: work.player.run().plan.scenario.stops })
 
 test('its link names the scenario that it was made of, and is short enough for a mail', async () => {
-  const link = await linkTo(await demo())
+  const link = await createWorkspaceLink(await demo())
   expect(decodeRunLink(link).base).toEqual({ preset: 'E1' })
   expect(link.length).toBeLessThan(MAX_CONVENIENT_LINK_LENGTH / 2)
   expect(toldBy(await openSharedLink(link))).toEqual({ title, stops })
@@ -108,8 +108,8 @@ const listed = ({ player }: Workspace) => listStops(player.run()).map(({ stop })
 
 /** Wherever a run can be taken to. */
 const carriers: Readonly<Record<string, (work: Workspace) => Promise<Workspace>>> = {
-  'its link': async (work) => openSharedLink(await linkTo(work)),
-  'a lecture': async (work) => openLecturePart({ run: await linkTo(createRewoundWorkspace(work)) }),
+  'its link': async (work) => openSharedLink(await createWorkspaceLink(work)),
+  'a lecture': async (work) => openLecturePart({ run: await createWorkspaceLink(createRewoundWorkspace(work)) }),
   'saved work': (work) => restoreWorkspace(serializeWorkspace(work), 'slot'),
   'a scenario file': ({ player, isPreset }) =>
     openFileContent(JSON.stringify(toStandaloneScenario(toPortableRun(player.run()), isPreset)), 'demo.json'),
@@ -141,7 +141,7 @@ test('cut, ask, heal: whoever opens the link is asked', async () => {
   player.intervene({ do: 'heal' })
   player.seek(400_000)
   player.intervene({ do: 'restart', node: 'n3' })
-  const opened = await openSharedLink(await linkTo(createRewoundWorkspace(work)))
+  const opened = await openSharedLink(await createWorkspaceLink(createRewoundWorkspace(work)))
   opened.player.seekToEnd()
   expect(opened.player.getState()).toMatchObject({ status: 'asking', at: 330_000 })
   expect(opened.player.world().sides).not.toEqual([])
@@ -155,7 +155,7 @@ test('what was written for a moment after a change may be untrue, and says so un
   player.intervene({ do: 'pause', node: 'n1' })
   const doubts = (of: Workspace) => listed(of).map((stop) => stop.mayBeUntrue === true)
   expect(doubts(work)).toEqual([false, true, true])
-  const opened = await openSharedLink(await linkTo(work))
+  const opened = await openSharedLink(await createWorkspaceLink(work))
   expect(doubts(opened)).toEqual([false, true, true])
   player.annotate({ stops })
   expect(doubts(work)).toEqual([false, false, false])
@@ -173,5 +173,5 @@ test('of a run that was changed, the scenario’s own stops are gone, and those 
   player.seekToStart()
   player.seekToEnd()
   expect(player.getState()).toMatchObject({ status: 'asking', at: 500_000 })
-  expect(listed(await openSharedLink(await linkTo(work)))).toEqual([own])
+  expect(listed(await openSharedLink(await createWorkspaceLink(work)))).toEqual([own])
 })

@@ -7,7 +7,7 @@ import { useUi } from '../ui/state/ui-store.ts'
 import { openDefaultWorkspace, type Workspace } from '../ui/state/workspace.ts'
 import { openRequestedScenario } from '../features/library/open-from-url.ts'
 import { openRunOrLectureLink } from '../features/lecture/open-any-link.ts'
-import { askedOf, type Asked } from '../features/share/embed/url-options.ts'
+import { parseEmbedParams, type EmbedParams } from '../features/share/embed/url-options.ts'
 import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
 import { TimelinePlace } from './TimelinePlace.tsx'
 import { getWorkspaceTitle } from '../ui/state/workspace-helpers.ts'
@@ -28,20 +28,20 @@ import { strings as saysPage } from '../ui/strings.ts'
 import '../features/share/embed/embed.css'
 import { RunControls } from '../features/runs/compare/RunControls.tsx'
 import { ExternalContentBadge } from '../features/lecture/ExternalContentBadge.tsx'
-import { hostOf, talk } from '../features/share/embed/post-message.ts'
+import { getEmbedHost, connectEmbedHost } from '../features/share/embed/post-message.ts'
 import { Icon } from '../ui/components/Icon.tsx'
-import { useWholePage } from '../features/share/useLink.ts'
+import { useFullPageLinkProps } from '../features/share/useLink.ts'
 import { strings } from '../features/share/embed/strings.ts'
 
 /** The page with nothing around the run, as its address asks for it. */
 export async function embeddedPage({ search, hash }: Location): Promise<ReactNode> {
-  const asked = askedOf(search)
+  const asked = parseEmbedParams(search)
   useUi.setState({ isEmbedded: true })
   return <Embedded first={await opened(asked, hash)} asked={asked} />
 }
 
 /** The link in the address, else the scenario that it names, else the one that the page opens on. */
-async function opened({ scenario, variant }: Asked, link: string): Promise<Workspace> {
+async function opened({ scenario, variant }: EmbedParams, link: string): Promise<Workspace> {
   if (link.length > 1) {
     try {
       return await openRunOrLectureLink(link)
@@ -55,7 +55,7 @@ async function opened({ scenario, variant }: Asked, link: string): Promise<Works
 }
 
 /** One piece of work within somebody else's page: what is seen of it, and nothing that leads away. It leaves the address alone. */
-function Embedded({ first, asked }: { first: Workspace; asked: Asked }) {
+function Embedded({ first, asked }: { first: Workspace; asked: EmbedParams }) {
   const [work, setWork] = useState(first)
   const { player } = work
   useTheme()
@@ -63,9 +63,9 @@ function Embedded({ first, asked }: { first: Workspace; asked: Asked }) {
   useEffect(() => tickWhilePlaying(player), [player])
   useEffect(() => listenToKeys(player, (by) => player.stepStop(by)), [player])
   useEffect(() => {
-    const host = hostOf(window, asked.origin)
+    const host = getEmbedHost(window, asked.origin)
     if (!host) return undefined
-    return talk(host, work, (next) => {
+    return connectEmbedHost(host, work, (next) => {
       useUi.setState({ selection: null, menu: null, notice: null, toast: null })
       setWork(next)
     })
@@ -118,7 +118,7 @@ function Embedded({ first, asked }: { first: Workspace; asked: Asked }) {
 /** The present moment on the whole page. */
 function OpenInFull() {
   return (
-    <a className="embed-full" {...useWholePage()}>
+    <a className="embed-full" {...useFullPageLinkProps()}>
       <span>{strings.openInFaultline()}</span>
       <Icon name="outside" size={16} />
     </a>

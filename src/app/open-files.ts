@@ -5,7 +5,7 @@ import { closeHistories, openHistories } from '../features/history-checker/store
 import { strings } from '../features/history-checker/strings.ts'
 import { getUrlsFromLab } from '../features/book/urls.ts'
 import { isChapterFile, openChapterFile } from '../features/book/custom/storage.ts'
-import { complain } from '../features/share/open.ts'
+import { showOpenError } from '../features/share/open-link.ts'
 import { closeTrace } from '../features/trace-viewer/store.ts'
 import { isLectureFile, isWorkspaceOrScenario } from '../features/saved-work/workspace-file.ts'
 
@@ -79,6 +79,6 @@ async function openLectureFile(content: string, name: string): Promise<void> {
   try {
     await takeLecture(await readLectureFile(content, name))
   } catch (error) {
-    await complain(error)
+    await showOpenError(error)
   }
 }

@@ -1,7 +1,7 @@
 import { useUi } from '../ui/state/ui-store.ts'
 import { isTraceLink } from '../features/trace-viewer/store.ts'
 import { openPreset, type WorkspaceOpener, type Workspace } from '../ui/state/workspace.ts'
-import { compareWithShared, complain } from '../features/share/open.ts'
+import { verifySharedRun, showOpenError } from '../features/share/open-link.ts'
 import { openRunOrLectureLink } from '../features/lecture/open-any-link.ts'
 
 /** `present` is what is open now, and `put` replaces it: at once, or after asking where something would be missed. */
@@ -14,12 +14,12 @@ export function openerOf(present: Workspace, put: (work: Workspace) => void): Wo
         if (!how) await (await import('./url-sync.ts')).leaveInHistory(present, work)
         put(work)
         useUi.setState({ selection: null, menu: null, notice: null, onboardingStep: null })
-        void compareWithShared(work)
+        void verifySharedRun(work)
       }
-      const { replaceOrAsk } = await import('../features/share/notices.ts')
+      const { confirmReplaceWorkspace: replaceOrAsk } = await import('../features/share/open-notices.ts')
       replaceOrAsk(present, work, () => void replace())
     } catch (error) {
-      await complain(error)
+      await showOpenError(error)
     }
   }
   const opener: WorkspaceOpener = {

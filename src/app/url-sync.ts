@@ -5,8 +5,8 @@ import { useSavedWork } from '../features/saved-work/saved-work-store.ts'
 import { isEventInEditor } from '../ui/browser/is-event-in-editor.ts'
 import type { WorkspaceOpener, Workspace } from '../ui/state/workspace.ts'
 import { useTrace } from '../features/trace-viewer/store.ts'
-import { linkAtOnce, linkTo } from '../features/share/linkTo.ts'
-import { ownMark } from '../features/share/open.ts'
+import { createUncheckedLink, createWorkspaceLink } from '../features/share/workspace-link.ts'
+import { markOwnHistoryState } from '../features/share/open-link.ts'
 
 const AFTER_MS = 400
 
@@ -27,7 +27,7 @@ function replaceHash(link: string): void {
 let written = location.hash
 
 /** Undefined: too large for an address; the share panel says so, and offers a file. */
-async function nameOf(work: Workspace, linkOf = linkTo): Promise<string | undefined> {
+async function nameOf(work: Workspace, linkOf = createWorkspaceLink): Promise<string | undefined> {
   try {
     return (await getLectureHash(work)) ?? (await linkOf(work))
   } catch (error) {
@@ -50,7 +50,7 @@ export function syncUrl(work: Workspace): () => void {
     written = link
     // After a reload one's own program is not to be called a stranger's.
     const isOwnProgram = work.origin.program && !work.hasCustomText && !useLecturePosition.getState().lecture
-    if (isOwnProgram) place = ownMark(place ?? markOf(history.length))
+    if (isOwnProgram) place = markOwnHistoryState(place ?? markOf(history.length))
     replaceHash(link)
   }
   const writeSoon = () => {
@@ -82,10 +82,11 @@ export async function leaveInHistory(present: Workspace, next: Workspace): Promi
   const link = await nameOf(present)
   // Else Back leads to what was there before.
   if (link !== undefined) {
-    if (!present.hasCustomText || useSavedWork.getState().currentSave) place = ownMark(place ?? markOf(history.length))
+    if (!present.hasCustomText || useSavedWork.getState().currentSave)
+      place = markOwnHistoryState(place ?? markOf(history.length))
     replaceHash(link)
   }
-  written = (await nameOf(next, linkAtOnce)) ?? ''
+  written = (await nameOf(next, createUncheckedLink)) ?? ''
   place = markOf(history.length + 1)
   history.pushState(place, '', written || cleanAddress())
 }

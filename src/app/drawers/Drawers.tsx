@@ -10,7 +10,7 @@ const Faults = lazyComponent(() => import('../../ui/stage/menu/FaultsPanel.tsx')
 const ManyPanel = lazyComponent(() => import('../../features/batch/BatchPanel.tsx'), 'BatchPanel')
 const RunsPanel = lazyComponent(() => import('../../features/runs/RunsPanel.tsx'), 'RunsPanel')
 const ComparePanel = lazyComponent(() => import('../../features/runs/compare/ComparePanel.tsx'), 'ComparePanel')
-const Share = lazyComponent(() => import('../../features/share/Share.tsx'), 'Share')
+const Share = lazyComponent(() => import('../../features/share/SharePanel.tsx'), 'SharePanel')
 const QrPage = lazyComponent(() => import('../../features/qr-code/QrDialog.tsx'), 'QrDialog')
 const LecturePage = lazyComponent<'LecturePage', { onStart: () => void }>(
   () => import('../../features/lecture/editor/LecturePage.tsx'),

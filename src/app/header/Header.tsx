@@ -11,7 +11,7 @@ import { strings } from '../../ui/header-strings.ts'
 const MoreMenu = lazyComponent(() => import('./MoreMenu.tsx'), 'MoreMenu')
 const ahead = {
   library: () => import('../drawers/LibraryDrawer.tsx'),
-  share: () => import('../../features/share/Share.tsx'),
+  share: () => import('../../features/share/SharePanel.tsx'),
 }
 const PlaceHere = lazyComponent(() => import('../../features/lecture/playback/LectureMenu.tsx'), 'MainLectureMenu')
 const StoryOrYours = lazyComponent(() => import('../../features/lesson/counterfactual/RunSwitcher.tsx'), 'RunSwitcher')

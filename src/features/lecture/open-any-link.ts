@@ -1,12 +1,12 @@
 import { openSharedLink, type Workspace } from '../../ui/state/workspace.ts'
-import { isOwnPlace } from '../share/open.ts'
+import { isOwnHistoryEntry } from '../share/open-link.ts'
 
 /** Returns true if the link has format C, which lectures use. Does not validate the link. */
 const isBundleLink = (text: string): boolean => /(?:#|%23)C[^#]*$/.test(text)
 
 /** Opens a share link to a run or a lecture. Throws `LinkError` with a user-facing message. */
 export async function openRunOrLectureLink(text: string): Promise<Workspace> {
-  const isOwn = isOwnPlace(text)
+  const isOwn = isOwnHistoryEntry(text)
   const open = isBundleLink(text) ? (await import('./open-bundle.ts')).openLinkBundle : openSharedLink
   const workspace = await open(text)
   return isOwn ? { ...workspace, hasCustomText: false } : workspace

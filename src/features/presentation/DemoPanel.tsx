@@ -10,8 +10,8 @@ import { useMemo } from 'react'
 import { TextField } from '../../ui/components/form-fields.tsx'
 import { MAX_QR_URL_BYTES, utf8ByteLength } from '../qr-code/encode.ts'
 import { LinkBox } from '../share/LinkBox.tsx'
-import { saveScenario } from '../share/saveScenario.ts'
-import { addressOf } from '../share/site.ts'
+import { downloadScenario } from '../share/download-scenario.ts'
+import { toShareUrl } from '../share/share-url.ts'
 import { useLink } from '../share/useLink.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -55,7 +55,7 @@ function ShareDemo() {
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the rewound workspace also depends on the run
   const rewound = useMemo(() => createRewoundWorkspace(workspace), [workspace, run])
   const result = useLink(rewound)
-  const bytes = result && 'link' in result ? utf8ByteLength(addressOf(result.link)) : 0
+  const bytes = result && 'link' in result ? utf8ByteLength(toShareUrl(result.link)) : 0
   const tooLong = run.plan.scenario.stops?.length ? strings.tooLongWithStops : strings.tooLongForCode
   return (
     <Section title={strings.give()}>
@@ -73,7 +73,7 @@ function ShareDemo() {
         >
           {strings.showCode()}
         </Button>
-        <Button variant="outline" onClick={() => saveScenario(workspace)}>
+        <Button variant="outline" onClick={() => downloadScenario(workspace)}>
           {strings.saveFile()}
         </Button>
         <Button variant="filled" className="mt-2" onClick={() => startDemo(workspace)}>

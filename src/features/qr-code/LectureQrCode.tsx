@@ -6,7 +6,7 @@ import { usePartTitle } from '../lecture/part-info.ts'
 import { createLecturePartLink, type LecturePartLink } from './shorten-link.ts'
 import { QrPoster } from './QrPoster.tsx'
 import { strings } from './strings.ts'
-import { linkForAudience } from '../share/useLink.ts'
+import { getAudienceLinkResult } from '../share/useLink.ts'
 import { fitsInQrCode } from './encode.ts'
 
 interface LectureQrCodeProps {
@@ -16,7 +16,7 @@ interface LectureQrCodeProps {
 
 /** Shows the QR code of a lecture's audience link. If that is too long, offers one code per part. */
 export function LectureQrCode({ lecture, children }: LectureQrCodeProps) {
-  const result = useMemo(() => linkForAudience(lecture), [lecture])
+  const result = useMemo(() => getAudienceLinkResult(lecture), [lecture])
   const [selected, setSelected] = useState<SelectedPart>()
   const title = translate(lecture.title) || strings.lecture()
   if (selected) return <PartQrCode {...selected} lectureTitle={title} onBack={() => setSelected(undefined)} />

@@ -6,7 +6,7 @@ import { Modal } from '../../ui/components/FullPageDialog.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { isLecturePart, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { LectureQrCode } from './LectureQrCode.tsx'
-import { leaveCode, useCoded } from '../share/qr-state.ts'
+import { closeQrDialog, useQrSubject } from '../share/qr-state.ts'
 import { strings } from './strings.ts'
 import './qr.css'
 import { formatTime } from '../../view-model/scene/display-names.ts'
@@ -16,7 +16,7 @@ import { useLink } from '../share/useLink.ts'
 import { QrPoster } from './QrPoster.tsx'
 import { withoutCustomStops, withoutUserEdits } from './shorten-link.ts'
 import { fitsInQrCode } from './encode.ts'
-import { peekChecksum } from '../share/linkTo.ts'
+import { peekChecksum } from '../share/workspace-link.ts'
 
 /** Keys that close the dialog: the shortcut that opens it, and the two keys of a presentation clicker. */
 const closingKeys = ['e', 'PageUp', 'PageDown']
@@ -24,7 +24,7 @@ const closingKeys = ['e', 'PageUp', 'PageDown']
 /** Full-page dialog with a QR code for the current moment or a lecture. Pauses the run. */
 export function QrDialog() {
   const workspace = useWorkspace()
-  const lecture = useCoded((state) => state.lecture)
+  const lecture = useQrSubject((state) => state.lecture)
   const currentLecture = useLecturePosition((state) => state.lecture)
   useEffect(() => workspace.player.pause(), [workspace])
   return (
@@ -39,7 +39,7 @@ export function QrDialog() {
         else currentTarget.focus()
       }}
       // Return to the drawer that opened the dialog.
-      onClose={() => leaveCode(lecture && !isLecturePart(workspace) ? 'lecture' : null)}
+      onClose={() => closeQrDialog(lecture && !isLecturePart(workspace) ? 'lecture' : null)}
     >
       <Button
         variant="outline"
@@ -65,7 +65,7 @@ export function QrDialog() {
 }
 
 const SwitchButton = ({ text, lecture }: { text: string; lecture: Lecture | null }) => (
-  <Button variant="outline" className="self-start" onClick={() => useCoded.setState({ lecture })}>
+  <Button variant="outline" className="self-start" onClick={() => useQrSubject.setState({ lecture })}>
     {text}
   </Button>
 )

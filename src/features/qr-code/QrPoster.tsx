@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react'
 import { Button } from '../../ui/components/Button.tsx'
 import type { DrawerId } from '../../ui/state/ui-store.ts'
-import { addressOf, site } from '../share/site.ts'
-import type { Made } from '../share/useLink.ts'
+import { toShareUrl, shareSite } from '../share/share-url.ts'
+import type { LinkResult } from '../share/useLink.ts'
 import { MAX_QR_URL_BYTES, utf8ByteLength, encodeQrCode, isReachableFromPhones } from './encode.ts'
 import { QrCode } from './QrCode.tsx'
-import { leaveCode } from '../share/qr-state.ts'
+import { closeQrDialog } from '../share/qr-state.ts'
 import { strings } from './strings.ts'
 
 interface QrPosterProps {
   readonly title: string
-  readonly result: Made | null
+  readonly result: LinkResult | null
   readonly description: string
   readonly details: ReactNode
   readonly children: ReactNode
@@ -30,7 +30,7 @@ export function QrPoster({
   shortenOptions,
   fallbackDrawer,
 }: QrPosterProps) {
-  const url = result && 'link' in result ? addressOf(result.link) : ''
+  const url = result && 'link' in result ? toShareUrl(result.link) : ''
   const code = url === '' || !isReachableFromPhones ? undefined : encodeQrCode(url)
   return (
     <>
@@ -39,8 +39,8 @@ export function QrPoster({
         {details}
         {code && (
           <p className="text-18 text-muted">
-            {description} {site.reach === 'network' && strings.sameNetwork()}
-            {site.reach === 'frame' && strings.iframeWarning()}
+            {description} {shareSite.reach === 'network' && strings.sameNetwork()}
+            {shareSite.reach === 'frame' && strings.iframeWarning()}
           </p>
         )}
         {children}
@@ -60,7 +60,7 @@ export function QrPoster({
   )
 }
 
-function describeProblem(result: Made, url: string): string {
+function describeProblem(result: LinkResult, url: string): string {
   if ('problem' in result) return result.problem
   if (!isReachableFromPhones) return strings.localOnly()
   return strings.tooLong({ over: utf8ByteLength(url) - MAX_QR_URL_BYTES, most: MAX_QR_URL_BYTES })
@@ -78,7 +78,7 @@ function QrError({ reason, fallbackDrawer, children }: QrErrorProps) {
       <div className="mx-auto flex max-h-full w-full max-w-160 flex-col items-start gap-4">
         <p>{reason}</p>
         {children}
-        <Button variant="outline" onClick={() => leaveCode(fallbackDrawer)}>
+        <Button variant="outline" onClick={() => closeQrDialog(fallbackDrawer)}>
           {strings.shareAnotherWay()}
         </Button>
       </div>

@@ -6,7 +6,7 @@ import { loadProtocol } from '../../content/protocol-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
 import { addWorkloadOp } from '../scenario-editor/edits/workload.ts'
-import { linkWith } from '../share/linkTo.ts'
+import { createLinkWithChecksum } from '../share/workspace-link.ts'
 import { openPreset } from '../../ui/state/workspace.ts'
 import { MAX_QR_URL_BYTES, encodeQrCode, qrToSvgPath, type QrModules } from './encode.ts'
 import { createDraft } from '../scenario-editor/open-draft.ts'
@@ -73,7 +73,7 @@ test('a custom scenario with three stops, a question and two faults fits in a QR
     ],
   })
   player.seekToStart()
-  const link = await linkWith('K7QX', { origin, isPreset: false, protocol: raft, player })
+  const link = await createLinkWithChecksum('K7QX', { origin, isPreset: false, protocol: raft, player })
   expect(encodeQrCode(`${HOST}${link}`)).toBeDefined()
 })
 
@@ -88,7 +88,7 @@ describe('every scenario with two added faults fits in a QR code', () => {
       if (!first || !second) throw new Error('Expected at least two nodes')
       player.intervene({ do: 'crash', node: first.id })
       player.intervene({ do: 'cut', from: second.id, to: first.id })
-      expect(encodeQrCode(`${HOST}${await linkWith('K7QX', workspace)}`)).toBeDefined()
+      expect(encodeQrCode(`${HOST}${await createLinkWithChecksum('K7QX', workspace)}`)).toBeDefined()
     }
   })
 })

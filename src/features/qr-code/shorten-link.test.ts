@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Stop } from '../../core/engine/scenario.ts'
-import { linkTo } from '../share/linkTo.ts'
+import { createWorkspaceLink } from '../share/workspace-link.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
@@ -33,7 +33,7 @@ test('withoutCustomStops keeps the run and the moment, and fits in a QR code', a
   expect(shorter.player.getState().at).toBe(1_000_000)
   expect(run.plan.scenario.title).toBe('The spare master')
   expect(run.plan.scenario.stops).not.toEqual(scenario.stops)
-  expect(utf8ByteLength(await linkTo(shorter))).toBeLessThan(MAX_QR_URL_BYTES / 2)
+  expect(utf8ByteLength(await createWorkspaceLink(shorter))).toBeLessThan(MAX_QR_URL_BYTES / 2)
 })
 
 test('withoutCustomStops removes all stops from a custom scenario', async () => {
@@ -44,7 +44,7 @@ test('withoutCustomStops removes all stops from a custom scenario', async () => 
   const workspace: Workspace = { origin: scenario, isPreset: false, protocol: raft, player }
   const shorter = withoutCustomStops(workspace)
   if (!shorter) throw new Error('Expected a shortened workspace')
-  const link = await linkTo(shorter)
+  const link = await createWorkspaceLink(shorter)
   expect(utf8ByteLength(link)).toBeLessThan(MAX_QR_URL_BYTES / 2)
   const opened = await openSharedLink(link)
   expect(opened.shared?.checksum).toBe(player.run().timeline.checksum())

@@ -5,25 +5,24 @@ import { Icon } from '../../ui/components/Icon.tsx'
 import { copyToClipboard } from '../../ui/browser/clipboard.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { LinkReachability } from './LinkReachability.tsx'
-import { addressOf } from './site.ts'
+import { toShareUrl } from './share-url.ts'
 import { strings } from './strings.ts'
 
 interface LinkBoxProps {
   readonly link: string
-  /** What it leads to. Left out where it need not lead anywhere: it is pasted, address or not. */
+  /** The title of the link's target. Omit it to hide the reachability warning, for links that are only pasted. */
   readonly title?: string
 }
 
-/** A link as an address, who can open it, how long it is, and its way to the clipboard. */
 export function LinkBox({ link, title }: LinkBoxProps) {
   return (
     <>
-      <CopyBox label={strings.link()} text={addressOf(link)} says={strings}>
+      <CopyBox label={strings.link()} text={toShareUrl(link)} labels={strings}>
         <span className="text-13 text-muted">
           {strings[link.length > MAX_CONVENIENT_LINK_LENGTH ? 'tooLong' : 'length']({ count: link.length })}
         </span>
       </CopyBox>
-      {title !== undefined && <LinkReachability title={title} make={() => ({ link })} />}
+      {title !== undefined && <LinkReachability title={title} getLink={() => ({ link })} />}
     </>
   )
 }
@@ -31,15 +30,14 @@ export function LinkBox({ link, title }: LinkBoxProps) {
 interface CopyBoxProps {
   readonly label: string
   readonly text: string
-  readonly says: Readonly<Record<'copy' | 'copied' | 'notCopied', () => string>>
-  /** What is known of it. */
+  readonly labels: Readonly<Record<'copy' | 'copied' | 'notCopied', () => string>>
+  /** Details shown next to the copy button. */
   readonly children: ReactNode
 }
 
-/** A text to take along. */
-export function CopyBox({ label, text, says: { copy, copied, notCopied }, children }: CopyBoxProps) {
+export function CopyBox({ label, text, labels: { copy, copied, notCopied }, children }: CopyBoxProps) {
   const showToast = useUi((ui) => ui.showToast)
-  const take = async () => showToast({ text: (await copyToClipboard(text)) ? copied() : notCopied() })
+  const copyText = async () => showToast({ text: (await copyToClipboard(text)) ? copied() : notCopied() })
   return (
     <>
       <textarea
@@ -53,7 +51,7 @@ export function CopyBox({ label, text, says: { copy, copied, notCopied }, childr
       />
       <div className="mt-1 flex flex-wrap items-center justify-between gap-2">
         {children}
-        <Button variant="filled" onClick={() => void take()}>
+        <Button variant="filled" onClick={() => void copyText()}>
           <Icon name="copy" size={18} /> {copy()}
         </Button>
       </div>

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { hostedAt, reachOf } from './reachability.ts'
-import { siteOf } from './site.ts'
+import { parseHostedUrl, getReachability } from './reachability.ts'
+import { getShareSite } from './share-url.ts'
 
 const hosted = 'https://course.example/faultline/'
-const at = (href: string, { isFramed = false, copy = '' } = {}) => siteOf(href, isFramed, copy)
+const siteAt = (href: string, { isFramed = false, copy = '' } = {}) => getShareSite(href, isFramed, copy)
 
-describe('who can open an address', () => {
+describe('getReachability', () => {
   test.each([
     ['machine', 'http://localhost:4173/'],
     ['machine', 'http://faultline.localhost/'],
@@ -30,15 +30,15 @@ describe('who can open an address', () => {
     ['everyone', 'http://172.32.4.4/'],
     ['everyone', 'http://100.128.0.1/'],
     ['everyone', 'http://[2001:db8::1]/'],
-  ])('%s: %s', (reach, address) => {
-    expect(reachOf(new URL(address))).toBe(reach)
+  ])('%s: %s', (reach, url) => {
+    expect(getReachability(new URL(url))).toBe(reach)
   })
 })
 
-describe('where links lead', () => {
-  test('a page on the web is its own address, whatever else is hosted', () => {
-    const site = { address: 'https://a.example/b/', reach: 'everyone' }
-    expect(at('https://a.example/b/?lang=de#A123', { copy: hosted })).toEqual(site)
+describe('getShareSite', () => {
+  test("uses a public page's own URL even if a hosted copy exists", () => {
+    const site = { url: 'https://a.example/b/', reach: 'everyone' }
+    expect(siteAt('https://a.example/b/?lang=de#A123', { copy: hosted })).toEqual(site)
   })
 
   test.each([
@@ -47,19 +47,19 @@ describe('where links lead', () => {
     'file:///home/ana/faultline.html',
     'about:srcdoc',
     'blob:http://localhost:8888/0b1c',
-  ])('from %s they lead to the hosted copy', (href) => {
-    expect(at(href, { copy: hosted })).toEqual({ address: hosted, reach: 'everyone' })
+  ])('uses the hosted copy for %s', (href) => {
+    expect(siteAt(href, { copy: hosted })).toEqual({ url: hosted, reach: 'everyone' })
   })
 
-  test('without one the page says who can open its own', () => {
-    expect(at('http://localhost:4173/')).toEqual({ address: 'http://localhost:4173/', reach: 'machine' })
-    expect(at('http://lectern/x/')).toEqual({ address: 'http://lectern/x/', reach: 'network' })
-    expect(at('https://a.example/', { isFramed: true })).toEqual({
-      address: 'https://a.example/',
+  test("reports the page's own reachability if there is no hosted copy", () => {
+    expect(siteAt('http://localhost:4173/')).toEqual({ url: 'http://localhost:4173/', reach: 'machine' })
+    expect(siteAt('http://lectern/x/')).toEqual({ url: 'http://lectern/x/', reach: 'network' })
+    expect(siteAt('https://a.example/', { isFramed: true })).toEqual({
+      url: 'https://a.example/',
       reach: 'frame',
     })
     for (const href of ['file:///home/ana/faultline.html', 'about:srcdoc', 'blob:null/0b1c']) {
-      expect(at(href, { isFramed: true })).toEqual({ address: '', reach: 'nowhere' })
+      expect(siteAt(href, { isFramed: true })).toEqual({ url: '', reach: 'nowhere' })
     }
   })
 })
@@ -74,8 +74,8 @@ describe('FAULTLINE_URL', () => {
     ['https://course.example/v1.2', 'https://course.example/v1.2/'],
     ['https://course.example/faultline.html', 'https://course.example/faultline.html'],
     ['http://lectern.local/', 'http://lectern.local/'],
-  ])('%j is %j', (named, address) => {
-    expect(hostedAt(named)).toBe(address)
+  ])('normalizes %j to %j', (value, url) => {
+    expect(parseHostedUrl(value)).toBe(url)
   })
 
   test.each([
@@ -86,7 +86,7 @@ describe('FAULTLINE_URL', () => {
     'https://course.example/#AB12',
     'https://course.example/?embed=1',
     'https://ana:secret@course.example/',
-  ])('%s is refused in one sentence that says what to name', (named) => {
-    expect(() => hostedAt(named)).toThrow(`FAULTLINE_URL is "${named}". Name the whole address`)
+  ])('rejects %s with an explanation', (value) => {
+    expect(() => parseHostedUrl(value)).toThrow(`FAULTLINE_URL is "${value}". Name the whole address`)
   })
 })

@@ -7,18 +7,18 @@ export const strings = defineStrings('share', {
   wholeLecture: 'The whole lecture, for the audience',
   pausedAt: 'This run, paused at {time}',
   lecture: 'A lecture',
-  sameCharacters: 'Everyone who opens it sees the same run and the same four characters:',
+  checksumHint: 'Everyone who opens it sees the same run and the same four characters:',
   checksum: 'Run checksum',
   link: 'Link',
   length: { one: '{count} character', other: '{count} characters' },
   tooLong: '{count} characters: a file travels better',
 
-  // Where a link does not open for everybody.
+  // Warnings for links that others cannot open
   machine: 'Links from this page open on this machine only.',
   network: 'Links from this page open in your own network only.',
   frame: 'This page is shown inside another one. Before you send a link, try whether it opens in a new tab.',
   nowhere: 'This page was opened from a file, so its links have no address. To open one, paste it into Faultline.',
-  pageInstead:
+  savePageHint:
     'Send others a file instead: the whole page, and in it what you share. It opens on any computer, without a network.',
   savePage: 'Save as a page to send',
   pageNotSaved: 'The page cannot be saved now: its server does not answer.',
@@ -28,10 +28,10 @@ export const strings = defineStrings('share', {
   copy: 'Copy link',
   copied: 'The link is copied',
   notCopied: 'The browser does not let the page copy: select the link and copy it yourself',
-  showCode: 'Show it as a QR code',
+  showQrCode: 'Show it as a QR code',
   saveRun: 'Save the run as a file for the command line',
   allRuns: 'All runs',
-  whatIsSaved:
+  allRunsHint:
     'A link and such a file hold the one run that is shown. All of them, with their names, are saved under a name in this browser, or as one file.',
   openSaved: 'Saved work …',
   openLink: 'Open a link',
@@ -40,14 +40,15 @@ export const strings = defineStrings('share', {
   open: 'Open',
 
   sameRun: 'This is the run that was shared: {checksum}.',
-  otherVersion:
+  versionMismatch:
     'This link was made with version {shared} of {protocol}; here it is version {present}, so the run may differ from the one that was shared.',
-  otherRun: 'This run is not the one that was shared: its four characters were {shared}, here they are {present}.',
+  checksumMismatch:
+    'This run is not the one that was shared: its four characters were {shared}, here they are {present}.',
   deletedServers: 'This scenario refers to deleted servers: {servers}. Messages to them are not sent.',
-  wouldReplace: '“{scenario}” would take the place of what you did here, and this browser cannot keep that.',
-  openIt: 'Open it',
-  keepMine: 'Keep mine',
-  saveMine: 'Save mine …',
+  confirmReplace: '“{scenario}” would take the place of what you did here, and this browser cannot keep that.',
+  openAnyway: 'Open it',
+  keepCurrent: 'Keep mine',
+  saveCurrent: 'Save mine …',
   pasteLink: 'Paste a link',
   chooseScenario: 'Choose a scenario',
 
@@ -55,9 +56,9 @@ export const strings = defineStrings('share', {
   save: 'Save',
   saveFormat: 'Save {format}',
   json: 'JSON',
-  forThisPage: 'to drop onto this page, or to check on the command line',
+  jsonPurpose: 'to drop onto this page, or to check on the command line',
   edn: 'EDN',
-  forCheckers: 'for Knossos and Elle, Jepsen’s own checkers',
+  ednPurpose: 'for Knossos and Elle, Jepsen’s own checkers',
   shiViz: 'ShiViz log',
-  forShiViz: 'all that its nodes did, with vector clocks, for ShiViz',
+  shiVizPurpose: 'all that its nodes did, with vector clocks, for ShiViz',
 })

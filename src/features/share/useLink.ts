@@ -3,15 +3,15 @@ import { LinkError } from '../../runtime/share-link/error.ts'
 import { translate } from '../../lib/i18n.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { linkTo } from './linkTo.ts'
+import { createWorkspaceLink } from './workspace-link.ts'
 import { toAudienceLecture, encodeLecture } from '../../runtime/share-link/lecture-link.ts'
 import type { Lecture } from '../../runtime/lecture/lecture.ts'
 
-export type Made = { readonly link: string } | { readonly problem: string }
+export type LinkResult = { readonly link: string } | { readonly problem: string }
 
-async function madeOf(work: Workspace): Promise<Made> {
+async function tryCreateLink(workspace: Workspace): Promise<LinkResult> {
   try {
-    return { link: await linkTo(work) }
+    return { link: await createWorkspaceLink(workspace) }
   } catch (error) {
     if (!(error instanceof LinkError)) throw error
     return { problem: translate(error.message) }
@@ -19,47 +19,46 @@ async function madeOf(work: Workspace): Promise<Made> {
 }
 
 /**
- * The link to what is shown, made again after every discrete change; null until it is there for the first time. And what makes it at once,
- * while the run plays.
+ * Returns the workspace's link (`null` at first) and a function that rebuilds it during playback. Otherwise the link is
+ * rebuilt on every player change.
  */
-function useLinkNow(work: Workspace): readonly [Made | null, () => void] {
-  const [made, setMade] = useState<Made | null>(null)
-  const turn = useRef(0)
-  const make = useCallback(async () => {
-    turn.current += 1
-    const mine = turn.current
-    const next = await madeOf(work)
-    if (mine === turn.current) setMade(next)
-  }, [work])
-  const now = useCallback(() => void make(), [make])
+function useRefreshableLink(workspace: Workspace): readonly [LinkResult | null, () => void] {
+  const [result, setResult] = useState<LinkResult | null>(null)
+  const latestRequest = useRef(0)
+  const update = useCallback(async () => {
+    latestRequest.current += 1
+    const request = latestRequest.current
+    const next = await tryCreateLink(workspace)
+    if (request === latestRequest.current) setResult(next)
+  }, [workspace])
+  const refresh = useCallback(() => void update(), [update])
   useEffect(() => {
-    now()
-    return work.player.subscribe(now)
-  }, [work, now])
-  return [made, now]
+    refresh()
+    return workspace.player.subscribe(refresh)
+  }, [workspace, refresh])
+  return [result, refresh]
 }
 
-export const useLink = (work: Workspace): Made | null => useLinkNow(work)[0]
+export const useLink = (workspace: Workspace): LinkResult | null => useRefreshableLink(workspace)[0]
 
-/** What makes a link lead to the present moment on the whole page, in another tab and the same language. */
-export function useWholePage() {
-  const [made, now] = useLinkNow(useWorkspace())
+/** Returns anchor props that open the current moment in the full app, in a new tab and the same language. */
+export function useFullPageLinkProps() {
+  const [result, refresh] = useRefreshableLink(useWorkspace())
   const lang = new URLSearchParams(location.search).get('lang')
   const query = lang === null ? '' : `?${new URLSearchParams({ lang }).toString()}`
-  // Too large for an address: the page opens without.
-  const link = made && 'link' in made ? made.link : ''
+  // If the run is too large for a link, open the app without it.
+  const link = result && 'link' in result ? result.link : ''
   return {
     href: `${location.pathname}${query}${link}`,
     target: '_blank',
     rel: 'noopener',
-    onPointerEnter: now,
-    onPointerDown: now,
-    onFocus: now,
+    onPointerEnter: refresh,
+    onPointerDown: refresh,
+    onFocus: refresh,
   } as const
 }
 
-/** A lecture as its audience gets it. */
-export function linkForAudience(lecture: Lecture): Made {
+export function getAudienceLinkResult(lecture: Lecture): LinkResult {
   try {
     return { link: encodeLecture(toAudienceLecture(lecture)) }
   } catch (error) {

@@ -9,7 +9,7 @@ import { useUi } from '../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { isLecturePart, getLecturePosition, setLecturePosition } from '../../ui/state/lecture-position.ts'
-import { complain } from '../share/open.ts'
+import { showOpenError } from '../share/open-link.ts'
 import { isOnLadder, programOf, seat, type EditingContext } from './editing-context.ts'
 import { heldIn } from './grader-pool.ts'
 import { beginningOf, played, workOn } from './open.ts'
@@ -66,7 +66,7 @@ export function useStaging(desk: EditingContext, { story, trials }: Judging, put
   })
   // What is left of an old failure shows nothing of a program that holds: a whole run does.
   const offerWhole = useStableCallback((scenario: Scenario) => {
-    if (givesWay(work)) played(scenario).then(stageUnasked, complain)
+    if (givesWay(work)) played(scenario).then(stageUnasked, showOpenError)
   })
   const whole = heldIn(trials) === trials.length ? trials[0]?.scenario : undefined
   useEffect(() => noteMoving(work), [work])
@@ -84,7 +84,7 @@ export function useStaging(desk: EditingContext, { story, trials }: Judging, put
       lookedAt.add(work.player)
       if (scenario === work.origin && !isHandmade(work)) work.player.seek(at ?? beginningOf(work.player.run()))
       else if (scenario === story?.scenario) stageChosen(workOn(scenario, story.run, at ?? beginningOf(story.run)))
-      else played(scenario, at).then(stageChosen, complain)
+      else played(scenario, at).then(stageChosen, showOpenError)
     },
   }
 }

@@ -8,7 +8,7 @@ import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { hasCustomText, openShareLink, hasOnlyKnownText } from '../../../runtime/share-link/share-run.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
-import { linkAtOnce } from '../../share/linkTo.ts'
+import { createUncheckedLink } from '../../share/workspace-link.ts'
 
 const AT_US = 1000
 
@@ -22,7 +22,7 @@ test.each(chapters)(
       const protocol = await loadProtocolFor(scenario)
       const player = createPlayer({ run: Run.create(scenario, protocol), at: AT_US })
       player.intervene(...(Object.values(figure.acts)[0] ?? []))
-      const link = await linkAtOnce({ origin, isPreset: true, protocol, player })
+      const link = await createUncheckedLink({ origin, isPreset: true, protocol, player })
       const opened = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
       expect({
         name: figure.name,

@@ -1,5 +1,5 @@
 import { LinkError } from '../../../runtime/share-link/error.ts'
-import { linkAtOnce } from '../../share/linkTo.ts'
+import { createUncheckedLink } from '../../share/workspace-link.ts'
 import type { FigureController } from './FigureController.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 
@@ -14,7 +14,8 @@ export function attachLabLink(
     const player = controller.current?.player
     if (!player) return
     try {
-      link.href = labUrl + (await linkAtOnce({ origin, isPreset: true, protocol: player.run().plan.protocol, player }))
+      link.href =
+        labUrl + (await createUncheckedLink({ origin, isPreset: true, protocol: player.run().plan.protocol, player }))
     } catch (error) {
       if (!(error instanceof LinkError)) throw error
     }

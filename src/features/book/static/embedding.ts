@@ -1,5 +1,5 @@
-import { snippetOf } from '../../share/embed/snippet.ts'
-import { siteOf } from '../../share/site.ts'
+import { buildEmbedSnippet } from '../../share/embed/snippet.ts'
+import { getShareSite } from '../../share/share-url.ts'
 import { urlsFromBook } from '../urls.ts'
 
 /** Iframe sizes in px. A figure has room for the prose that controls it; a chapter scrolls. */
@@ -10,14 +10,14 @@ export function initEmbedCode(): void {
   const select = document.querySelector<HTMLSelectElement>('.book-teachers select')
   const code = document.querySelector<HTMLTextAreaElement>('.book-teachers textarea')
   if (!select || !code) return
-  const site = siteOf(new URL(urlsFromBook.lab, location.href).href, false, import.meta.env.FAULTLINE_URL)
+  const site = getShareSite(new URL(urlsFromBook.lab, location.href).href, false, import.meta.env.FAULTLINE_URL)
   if (site.reach === 'nowhere') return
   document.querySelector('[data-reach]')?.toggleAttribute('hidden', site.reach === 'everyone')
   const update = () => {
     const figure = select.value
-    const url = new URL(`book/${location.pathname.split('/').at(-1)}`, site.address)
+    const url = new URL(`book/${location.pathname.split('/').at(-1)}`, site.url)
     url.search = new URLSearchParams({ embed: '1', ...(figure !== '' && { figure }) }).toString()
-    code.value = snippetOf(url.href, document.title, figure === '' ? sizes.chapter : sizes.figure)
+    code.value = buildEmbedSnippet(url.href, document.title, figure === '' ? sizes.chapter : sizes.figure)
   }
   update()
   select.addEventListener('change', update)

@@ -8,7 +8,7 @@ import { translate } from '../../../lib/i18n.ts'
 import { ToastBar } from '../../../ui/notifications/ToastBar.tsx'
 import { SubmissionTable } from '../../lecture/exercise/SubmissionTable.tsx'
 import { openSubmissions, replaceSubmissions, useSubmissions } from '../../lecture/exercise/submissions-store.ts'
-import { complain } from '../../share/open.ts'
+import { showOpenError } from '../../share/open-link.ts'
 import { recountResponses, useRoom } from './room-store.ts'
 import { strings } from './strings.ts'
 
@@ -40,7 +40,7 @@ function ExerciseGrades({ id, part }: { id: number; part: LecturePart }) {
   const links = useRoom(({ inbox }) => inbox.submissions.get(id))
   const { rows = [], basePlan } = useSubmissions(({ byPart }) => byPart[key]) ?? {}
   useEffect(() => {
-    openSubmissions({ key, part }).catch(complain)
+    openSubmissions({ key, part }).catch(showOpenError)
   }, [key, part])
   useEffect(() => {
     if (basePlan)

@@ -6,7 +6,7 @@ import { useUi } from '../../../ui/state/ui-store.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { encodeQrCode, isReachableFromPhones } from '../../qr-code/encode.ts'
 import { QrCode } from '../../qr-code/QrCode.tsx'
-import { hallAddress, site } from '../../share/site.ts'
+import { classroomUrl, shareSite } from '../../share/share-url.ts'
 import { recountResponses, useRoom } from './room-store.ts'
 import { describeRoomProblem } from './room-errors.ts'
 import { strings } from './strings.ts'
@@ -17,9 +17,9 @@ interface RoomInvitationProps {
   readonly hasNobodyJoined: boolean
 }
 
-/** The page that phones open. Prefers `hallAddress`, because a hosted copy does not use the local broker. */
-const pageUrl = hallAddress || site.address
-const joinUrl = hallAddress ? `${hallAddress}room` : `${pageUrl}?room`
+/** The page that phones open. Prefers `classroomUrl`, because a hosted copy does not use the local broker. */
+const pageUrl = classroomUrl || shareSite.url
+const joinUrl = classroomUrl ? `${classroomUrl}room` : `${pageUrl}?room`
 
 /** Shows the room's QR code and turnout. Hides the vote distribution, so that it cannot sway students. */
 export function RoomInvitation({ lecturer, questionId, hasNobodyJoined }: RoomInvitationProps) {

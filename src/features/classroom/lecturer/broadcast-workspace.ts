@@ -10,7 +10,7 @@ import type { Run } from '../../../runtime/run.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { getLecturePosition, useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { linkAtOnce } from '../../share/linkTo.ts'
+import { createUncheckedLink } from '../../share/workspace-link.ts'
 import { toLinkMoment } from '../../../ui/state/link-moment.ts'
 import { sumVotes } from '../VoteChart.tsx'
 import type { AskedQuestion } from './room-storage.ts'
@@ -61,7 +61,7 @@ const partLinks = new WeakMap<Run, string | undefined>()
 
 async function cacheRunLink(workspace: Workspace): Promise<void> {
   const run = workspace.player.run()
-  const link = await linkAtOnce(workspace).catch((error: unknown) => {
+  const link = await createUncheckedLink(workspace).catch((error: unknown) => {
     if (error instanceof LinkError) return ''
     throw error
   })

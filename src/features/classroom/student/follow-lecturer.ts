@@ -11,7 +11,7 @@ import { useOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { openSharedLink, type WorkspaceOpener, type Workspace } from '../../../ui/state/workspace.ts'
 import { leaveLecture, getLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { markSaved } from '../../saved-work/unsaved-changes.ts'
-import { complain } from '../../share/open.ts'
+import { showOpenError } from '../../share/open-link.ts'
 import { openRunOrLectureLink } from '../../lecture/open-any-link.ts'
 import { usePhone, useStudentView } from './phone-store.ts'
 
@@ -69,7 +69,7 @@ export function useFollowLecturer(): void {
       leaveLecture(next)
       await opener.workspace(() => Promise.resolve(next))
     }
-    open().catch(complain)
+    open().catch(showOpenError)
     return () => {
       isCancelled = true
     }

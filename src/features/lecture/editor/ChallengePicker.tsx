@@ -5,8 +5,8 @@ import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { translate } from '../../../lib/i18n.ts'
 import { createCustomWorkspace } from '../../../ui/state/custom-workspace.ts'
-import { linkTo } from '../../share/linkTo.ts'
-import { complain } from '../../share/open.ts'
+import { createWorkspaceLink } from '../../share/workspace-link.ts'
+import { showOpenError } from '../../share/open-link.ts'
 import { preloadPartInfo } from '../part-info.ts'
 import { addPart } from './editor-store.ts'
 import { strings } from './strings.ts'
@@ -21,7 +21,7 @@ export const ChallengePicker = () => (
           <Button
             variant="outline"
             aria-label={strings.add({ title: translate(challenge.title) })}
-            onClick={() => void addChallenge(challenge).catch(complain)}
+            onClick={() => void addChallenge(challenge).catch(showOpenError)}
           >
             {challenge.number}. {translate(challenge.title)}
           </Button>
@@ -33,6 +33,6 @@ export const ChallengePicker = () => (
 
 async function addChallenge(challenge: Challenge): Promise<void> {
   const scenario = buildChallengeScenario(challenge, challenge.starter)
-  const run = await linkTo(await createCustomWorkspace(scenario, await loadProtocolFor(scenario)))
+  const run = await createWorkspaceLink(await createCustomWorkspace(scenario, await loadProtocolFor(scenario)))
   addPart(await preloadPartInfo({ run, minutes: challenge.minutes }), translate(challenge.title))
 }

@@ -27,13 +27,13 @@ import { isExternalLecture } from '../external-lecture.ts'
 import { LinkError } from '../../../runtime/share-link/error.ts'
 import { toAudienceLecture, encodeLecture } from '../../../runtime/share-link/lecture-link.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { showCode } from '../../share/qr-state.ts'
+import { openQrDialog } from '../../share/qr-state.ts'
 import { LinkReachability } from '../../share/LinkReachability.tsx'
-import { addressOf } from '../../share/site.ts'
+import { toShareUrl } from '../../share/share-url.ts'
 import { downloadText, toSafeFileName } from '../../../ui/browser/download.ts'
 import { copyToClipboard } from '../../../ui/browser/clipboard.ts'
 import { formatLectureHash } from '../lecture-url.ts'
-import { linkForAudience } from '../../share/useLink.ts'
+import { getAudienceLinkResult } from '../../share/useLink.ts'
 import type { Lecture } from '../../../runtime/lecture/lecture.ts'
 import type { WorkspaceOpener } from '../../../ui/state/workspace.ts'
 import { openLectureAt } from '../open-part.ts'
@@ -177,7 +177,7 @@ function ShareOptions() {
       title: strings.asQrCode(),
       hint: strings.asQrCodeHint(),
       label: strings.showQrCode(),
-      onClick: () => showCode(getEditedLecture()),
+      onClick: () => openQrDialog(getEditedLecture()),
     },
     {
       title: strings.forColleague(),
@@ -195,7 +195,7 @@ function ShareOptions() {
     >
       <LinkReachability
         title={translate(getEditedLecture().title) || strings.page()}
-        make={() => linkForAudience(getEditedLecture())}
+        getLink={() => getAudienceLinkResult(getEditedLecture())}
       />
       {options.map(({ title, hint, label, onClick }) => (
         <div key={title} className="flex items-center gap-3 border-line py-3 not-first:border-t">
@@ -215,7 +215,7 @@ function ShareOptions() {
 async function copyLink(getLink: () => string): Promise<void> {
   const { showToast } = useUi.getState()
   try {
-    const isCopied = await copyToClipboard(addressOf(getLink()))
+    const isCopied = await copyToClipboard(toShareUrl(getLink()))
     showToast({ text: isCopied ? strings.copied() : strings.notCopied() })
   } catch (error) {
     if (!(error instanceof LinkError)) throw error

@@ -12,7 +12,7 @@ import { strings } from './strings.ts'
 import { createRewoundWorkspace } from '../../../ui/state/workspace-helpers.ts'
 import { prepare } from '../../stop-editor/store.ts'
 import { markSaved } from '../../saved-work/unsaved-changes.ts'
-import { linkTo } from '../../share/linkTo.ts'
+import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
 import { preloadPartInfo } from '../part-info.ts'
@@ -102,7 +102,7 @@ async function editOnStage({ key, part }: PartItem, title: string, opener: Works
   await collapsePart()
   const toLecture = () => useUi.getState().openDrawer('lecture')
   const applyChanges = async (workspace: Workspace) => {
-    const source = await preloadPartInfo({ run: await linkTo(createRewoundWorkspace(workspace)) })
+    const source = await preloadPartInfo({ run: await createWorkspaceLink(createRewoundWorkspace(workspace)) })
     updatePart(key, (current) => withPartSource(current, source))
     // The run is now saved as part of the lecture.
     markSaved(workspace)

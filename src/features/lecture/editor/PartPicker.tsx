@@ -16,10 +16,10 @@ import { openNamedRecord } from '../../saved-work/deserialize.ts'
 import { useSavedWork } from '../../saved-work/saved-work-store.ts'
 import { refreshSavedWork } from '../../saved-work/actions.ts'
 import { hasUserChanges } from '../../saved-work/unsaved-changes.ts'
-import { linkTo } from '../../share/linkTo.ts'
+import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { complain } from '../../share/open.ts'
+import { showOpenError } from '../../share/open-link.ts'
 import { ChallengePicker } from './ChallengePicker.tsx'
 import { PartNumberBadge } from './PartRow.tsx'
 
@@ -101,7 +101,7 @@ function UserWorkspaces() {
     try {
       addPart(await createPart(await load()), title)
     } catch (error) {
-      void complain(error)
+      void showOpenError(error)
     }
   }
   const openTitle = translate(getWorkspaceTitle(workspace))
@@ -144,4 +144,4 @@ function UserWorkspaces() {
 
 /** Converts a workspace to a lecture part. The run is rewound, because a part plays from the start. */
 const createPart = async (workspace: Workspace): Promise<LecturePart> =>
-  preloadPartInfo({ run: await linkTo(createRewoundWorkspace(workspace)) })
+  preloadPartInfo({ run: await createWorkspaceLink(createRewoundWorkspace(workspace)) })

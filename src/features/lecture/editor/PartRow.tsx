@@ -9,7 +9,7 @@ import { openSubmissions } from '../exercise/submissions-store.ts'
 import { strings as exerciseStrings } from '../exercise/strings.ts'
 import { PartThumbnail } from '../PartThumbnail.tsx'
 import { type PartItem, updatePart, removePart, shiftPart } from './editor-store.ts'
-import { complain } from '../../share/open.ts'
+import { showOpenError } from '../../share/open-link.ts'
 import { collapsePart, expandPart, useExpandedPart } from './expand-part.ts'
 import { PartDetails } from './PartDetails.tsx'
 import { strings } from './strings.ts'
@@ -123,7 +123,7 @@ export function PartRow({ item, number, isLast }: PartRowProps) {
             variant="link"
             className="text-14"
             aria-label={exerciseStrings.submissionsFor({ title })}
-            onClick={() => void openSubmissions(item).catch(complain)}
+            onClick={() => void openSubmissions(item).catch(showOpenError)}
           >
             {exerciseStrings.submissions()}
           </Button>

@@ -2,12 +2,12 @@ import { create } from 'zustand'
 import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { editStop, isWriting } from '../../stop-editor/store.ts'
 import { listStops } from '../../stop-editor/stops.ts'
-import { linkTo } from '../../share/linkTo.ts'
+import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { preloadPartInfo, getPartMinutes } from '../part-info.ts'
 import { openLecturePart } from '../open-part.ts'
 import { type PartItem, updatePart, useLectureEditor } from './editor-store.ts'
-import { complain } from '../../share/open.ts'
+import { showOpenError } from '../../share/open-link.ts'
 
 interface ExpandedPart {
   /** The key of the part's `PartItem`. */
@@ -36,7 +36,7 @@ export async function expandPart({ key, part }: PartItem, shouldEditQuestion: bo
       useExpandedPart.setState({ workspace })
     } catch (error) {
       useExpandedPart.setState(collapsed)
-      void complain(error)
+      void showOpenError(error)
       return
     }
   }
@@ -76,7 +76,7 @@ function syncPart(key: string, { scenario, variant, run: link }: LecturePart, wo
   const sync = async (previous: Promise<void>) => {
     await previous
     const isUnchanged = player.run() === first
-    const source = isUnchanged ? original : await preloadPartInfo({ run: await linkTo(workspace) })
+    const source = isUnchanged ? original : await preloadPartInfo({ run: await createWorkspaceLink(workspace) })
     updatePart(key, (part) => withPartSource(part, source))
   }
   player.subscribe(() => {

@@ -14,7 +14,7 @@ import { GoalForm } from './GoalForm.tsx'
 import { openSubmissions } from './submissions-store.ts'
 import { SimplestSolution } from './SimplestSolution.tsx'
 import { strings } from './strings.ts'
-import { complain } from '../../share/open.ts'
+import { showOpenError } from '../../share/open-link.ts'
 import { describeSimpleGoal, type GoalContext } from './goal-options.ts'
 
 export function ExerciseEditor({ item }: { item: PartItem }) {
@@ -57,7 +57,11 @@ export function ExerciseEditor({ item }: { item: PartItem }) {
             <Button variant="link" className="text-14" onClick={() => setGoal()}>
               {strings.remove()}
             </Button>
-            <Button variant="outline" className="text-14" onClick={() => void openSubmissions(item).catch(complain)}>
+            <Button
+              variant="outline"
+              className="text-14"
+              onClick={() => void openSubmissions(item).catch(showOpenError)}
+            >
               {strings.submissions()}
             </Button>
           </div>

@@ -3,7 +3,7 @@ import { translate } from '../../../lib/i18n.ts'
 import { TextArea } from '../../../ui/components/TextArea.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { complain } from '../../share/open.ts'
+import { showOpenError } from '../../share/open-link.ts'
 import { useLectureEditor } from '../editor/editor-store.ts'
 import {
   clearSubmissions,
@@ -26,7 +26,7 @@ export function SubmissionsPanel({ partKey: key }: { partKey: string }) {
   }, [])
   // Regrade if the goal is edited while this panel is open.
   useEffect(() => {
-    if (item) openSubmissions(item).catch(complain)
+    if (item) openSubmissions(item).catch(showOpenError)
   }, [item])
   const goal = item?.part.goal
   if (!submissions || !goal || !isSameExercise(submissions.part, item.part)) return null

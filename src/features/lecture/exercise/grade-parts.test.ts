@@ -6,7 +6,7 @@ import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { toAudienceLecture, decodeLecture, encodeLecture } from '../../../runtime/share-link/lecture-link.ts'
 import { createSubmissionLink } from '../../../runtime/share-link/run-link.ts'
 import { createShareLink } from '../../../runtime/share-link/share-run.ts'
-import { linkTo } from '../../share/linkTo.ts'
+import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import { getAttemptStatus, startAttempt } from '../../lesson/goal-attempt.ts'
 import { openLecturePart, openPartRun } from '../open-part.ts'
 
@@ -37,7 +37,7 @@ test.each<[string, LecturePart]>([
   expect(getAttemptStatus(workspace)).toMatchObject({ kind: 'attempt', changeCount: { faults: 1, settings: 0 } })
   workspace.player.seekToEnd()
   const status = getAttemptStatus(workspace)
-  const link = createSubmissionLink(await linkTo(workspace), { name: 'Ana', why: 'So.' })
+  const link = createSubmissionLink(await createWorkspaceLink(workspace), { name: 'Ana', why: 'So.' })
 
   const authored = (await openPartRun({ ...source })).player.run().plan.scenario
   const exercise = { goal: goal.reached, authored }

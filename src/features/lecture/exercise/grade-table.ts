@@ -1,7 +1,7 @@
 import { type Plan, createPlan } from '../../../core/engine/plan.ts'
 import type { SubmissionDuplicates, SubmissionRow } from '../../../runtime/exercise-grading/submissions.ts'
 import { compareNatural } from '../../../ui/browser/natural-sort.ts'
-import { addressOf } from '../../share/site.ts'
+import { toShareUrl } from '../../share/share-url.ts'
 import type { Table } from '../../../ui/browser/table-export.ts'
 import { strings } from './strings.ts'
 import { isPassingGrade, describeGrade } from './grade-submission.ts'
@@ -38,7 +38,7 @@ export function buildGradeTable(entries: readonly GradeEntry[], basePlan: Plan):
   const cells = ({ row, number, duplicates }: GradeEntry) => {
     const { name, result, changes, why, remarks } = summarizeSubmission(row, duplicates, basePlan)
     const resultCell = row.grade ? result : ''
-    return [String(number), name, formatPassed(row), resultCell, changes, why, remarks.join(' '), addressOf(row.link)]
+    return [String(number), name, formatPassed(row), resultCell, changes, why, remarks.join(' '), toShareUrl(row.link)]
   }
   return [columns, ...entries.map(cells)]
 }

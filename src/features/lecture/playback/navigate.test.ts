@@ -5,7 +5,7 @@ import { createPlayer } from '../../../runtime/player/player.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { openPreset, type Workspace } from '../../../ui/state/workspace.ts'
 import { createRewoundWorkspace } from '../../../ui/state/workspace-helpers.ts'
-import { linkTo } from '../../share/linkTo.ts'
+import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import { toggleCompare } from '../../runs/compare/compared-runs.ts'
 import { addFixRun } from '../../lesson/compare-fix.tsx'
 import { openLectureAt } from '../open-part.ts'
@@ -166,7 +166,7 @@ test('presents a custom run edited after its annotations, and resumes after a de
   player.continueFromStop()
   player.seek(6_000_000)
   player.intervene({ do: 'crash', node: 'n3' })
-  const run = await linkTo(createRewoundWorkspace(workspace))
+  const run = await createWorkspaceLink(createRewoundWorkspace(workspace))
   const page = new FakeWindow()
   await goToLecturePart({ lecture: 1, title: '', parts: [{ run }, { scenario: 'F1' }] }, 0, page.show)
   await page.press()

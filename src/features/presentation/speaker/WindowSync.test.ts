@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { createPresentationStore } from '../presentation-store.ts'
 import { serializeWorkspace } from '../../saved-work/serialize.ts'
 import { restoreWorkspace } from '../../saved-work/deserialize.ts'
-import { linkTo } from '../../share/linkTo.ts'
+import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import { openDefaultWorkspace, openPreset, type Workspace } from '../../../ui/state/workspace.ts'
 import { WindowSync } from './WindowSync.ts'
 import type { SyncMessage, WindowRole, SyncChannel } from './sync-messages.ts'
@@ -189,7 +189,7 @@ describe('two windows', () => {
       say: `a stop that says ${(i * 7919) % 9973} ${i * i}`,
     }))
     audience.player.annotate({ stops })
-    const link = await linkTo(audience.workspace as Workspace).then(
+    const link = await createWorkspaceLink(audience.workspace as Workspace).then(
       () => 'a link',
       () => 'too large',
     )

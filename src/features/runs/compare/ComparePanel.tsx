@@ -11,7 +11,7 @@ import { RunResultTables, ComparisonTable } from './RunResultTables.tsx'
 import { strings } from './strings.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { complain } from '../../share/open.ts'
+import { showOpenError } from '../../share/open-link.ts'
 import { openSharedLink } from '../../../ui/state/workspace.ts'
 import { compareWithVariant } from '../../../ui/state/variant-runs.ts'
 
@@ -110,7 +110,7 @@ function FromLink() {
       player.addRun(other.run(), { title: strings.linkTitle(), source })
       player.compare(shown)
     } catch (error) {
-      void complain(error)
+      void showOpenError(error)
     }
   }
   return (

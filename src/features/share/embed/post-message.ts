@@ -3,67 +3,74 @@ import { LinkError } from '../../../runtime/share-link/error.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { isAbortError } from '../../../ui/state/long-task.ts'
 import { openPreset, openSharedLink, type Workspace } from '../../../ui/state/workspace.ts'
-import { commandIn, VERSION, type Command, type News } from './api.ts'
+import { parseEmbedCommand, EMBED_API_VERSION, type EmbedCommand, type EmbedEvent } from './api.ts'
 import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
 import { getNodeName } from '../../../view-model/scene/display-names.ts'
 import { isCaptionWorthy, narrateEvent } from '../../../view-model/scene/narrate.ts'
 import type { Player, UntimedIntervention } from '../../../runtime/player/player.ts'
 import { getRunStatus, type DisplayVerdict } from '../../../view-model/narration/run-status.ts'
 
-/** The page around this one, and the only origin that it may have; `*`: any. */
-interface Host {
+interface EmbedHost {
   readonly window: { postMessage(message: unknown, targetOrigin: string): void }
   readonly origin: string
 }
 
-/** The page around this one, unless there is none, or none that may be talked with. */
-export function hostOf(self: Window, origin: string | undefined): Host | undefined {
+/** Returns the parent window to talk to. `undefined` if this page is not in a frame or no origin is allowed. */
+export function getEmbedHost(self: Window, origin: string | undefined): EmbedHost | undefined {
   return self.parent === self || origin === undefined ? undefined : { window: self.parent, origin }
 }
 
-/** Speaks with the page around: tells what happens, and does what it says. `put` replaces what is open. */
-export function talk(host: Host, work: Workspace, put: (work: Workspace) => void): () => void {
-  const say = (news: News) => host.window.postMessage({ faultline: VERSION, ...news }, host.origin)
+/** Posts playback events to the parent page and runs its commands. Returns a function that disconnects. */
+export function connectEmbedHost(
+  host: EmbedHost,
+  workspace: Workspace,
+  showWorkspace: (workspace: Workspace) => void,
+): () => void {
+  const post = (message: EmbedEvent) =>
+    host.window.postMessage({ faultline: EMBED_API_VERSION, ...message }, host.origin)
   const onMessage = ({ source, origin, data }: MessageEvent<unknown>) => {
     if (source !== host.window || (host.origin !== '*' && origin !== host.origin)) return
-    void answer(data, work, put).then((error) => error && say(error))
+    void handleMessage(data, workspace, showWorkspace).then((error) => error && post(error))
   }
   addEventListener('message', onMessage)
-  say(introduce(work))
-  const stop = tellOf(work.player, say, () => performance.now())
+  post(createReadyEvent(workspace))
+  const unsubscribe = reportPlayback(workspace.player, post, () => performance.now())
   return () => {
-    stop()
+    unsubscribe()
     removeEventListener('message', onMessage)
   }
 }
 
-async function answer(data: unknown, work: Workspace, put: (work: Workspace) => void): Promise<News | undefined> {
+async function handleMessage(
+  data: unknown,
+  workspace: Workspace,
+  showWorkspace: (workspace: Workspace) => void,
+): Promise<EmbedEvent | undefined> {
   try {
-    const command = commandIn(data)
-    if (command?.type === 'open') put(await opened(command))
-    else if (command) obey(command, work.player)
+    const command = parseEmbedCommand(data)
+    if (command?.type === 'open') showWorkspace(await openTarget(command))
+    else if (command) runEmbedCommand(command, workspace.player)
     return undefined
   } catch (error) {
-    // Something else was to be opened meanwhile.
+    // A later `open` superseded this one.
     if (isAbortError(error)) return undefined
     if (!(error instanceof ScenarioError) && !(error instanceof LinkError)) throw error
-    return { type: 'error', of: typeOf(data), message: translate(error.message) }
+    return { type: 'error', of: getMessageType(data), message: translate(error.message) }
   }
 }
 
-const opened = (command: Command & { type: 'open' }): Promise<Workspace> =>
+const openTarget = (command: EmbedCommand & { type: 'open' }): Promise<Workspace> =>
   'link' in command ? openSharedLink(command.link) : openPreset(command.scenario, command.variant)
 
-function typeOf(data: unknown): string {
+function getMessageType(data: unknown): string {
   const type = (data as { readonly type?: unknown } | null)?.type
   return typeof type === 'string' ? type.slice(0, 40) : ''
 }
 
-const BETWEEN_MS = 250
-const MOST_EVENTS = 8
+const REPORT_INTERVAL_MS = 250
+const MAX_EVENTS = 8
 
-/** Who is there, once for each piece of work. */
-function introduce({ origin, player }: Workspace): News {
+function createReadyEvent({ origin, player }: Workspace): EmbedEvent {
   const state = player.getState()
   const { at, status } = state
   const { plan } = player.run()
@@ -80,47 +87,47 @@ function introduce({ origin, player }: Workspace): News {
   }
 }
 
-/** Tells what happens at the playhead: at once when it leaps or stops, a few times a second while it moves. `nowMs` is a clock. */
-function tellOf(player: Player, tell: (news: News) => void, nowMs: () => number): () => void {
+/** Posts playback events: immediately after a seek or pause, and throttled during playback. */
+function reportPlayback(player: Player, post: (message: EmbedEvent) => void, nowMs: () => number): () => void {
   let run = player.run()
   let count = run.timeline.traceCount(player.getState().moment)
-  let broken: readonly DisplayVerdict[] = []
-  let toldAtMs = -Infinity
+  let reportedViolations: readonly DisplayVerdict[] = []
+  let reportedAtMs = -Infinity
   let last = ''
 
-  const look = () => {
-    toldAtMs = nowMs()
+  const report = () => {
+    reportedAtMs = nowMs()
     const { at, status, moment } = player.getState()
-    // Several changes of the player may leave both as they are.
-    const place = `${at} ${status}`
-    if (place !== last) tell({ type: 'time', atMs: microsToMs(at), status })
-    last = place
+    // Skip player updates that change neither the time nor the status.
+    const position = `${at} ${status}`
+    if (position !== last) post({ type: 'time', atMs: microsToMs(at), status })
+    last = position
 
-    // Of another run, what happens at this very instant: an act does.
+    // After switching runs, report only the events at this instant, such as the intervention.
     const { timeline } = player.run()
     const before = run === player.run() ? count : timeline.traceCount(timeline.momentAt(at - 1))
     run = player.run()
     count = timeline.traceCount(moment)
-    for (const event of eventsBetween(player, before, count)) tell(event)
+    for (const event of eventsBetween(player, before, count)) post(event)
 
-    const now = getRunStatus(run, moment).violated
-    for (const news of changes(broken, now, microsToMs(at))) tell(news)
-    broken = now
+    const violated = getRunStatus(run, moment).violated
+    for (const message of diffVerdicts(reportedViolations, violated, microsToMs(at))) post(message)
+    reportedViolations = violated
   }
-  look()
+  report()
   const onFrame = () => {
-    if (player.getState().status !== 'playing' || nowMs() - toldAtMs >= BETWEEN_MS) look()
+    if (player.getState().status !== 'playing' || nowMs() - reportedAtMs >= REPORT_INTERVAL_MS) report()
   }
-  const stops = [player.onFrame(onFrame), player.subscribe(look)]
-  return () => stops.forEach((stop) => stop())
+  const unsubscribers = [player.onFrame(onFrame), player.subscribe(report)]
+  return () => unsubscribers.forEach((unsubscribe) => unsubscribe())
 }
 
-function eventsBetween(player: Player, from: number, to: number): readonly News[] {
+function eventsBetween(player: Player, from: number, to: number): readonly EmbedEvent[] {
   const { plan, timeline } = player.run()
   return timeline.trace
     .slice(from, to)
     .filter(isCaptionWorthy)
-    .slice(-MOST_EVENTS)
+    .slice(-MAX_EVENTS)
     .map((event) => ({
       type: 'event',
       kind: event.kind,
@@ -129,21 +136,25 @@ function eventsBetween(player: Player, from: number, to: number): readonly News[
     }))
 }
 
-function changes(before: readonly DisplayVerdict[], now: readonly DisplayVerdict[], atMs: number): readonly News[] {
-  const isIn = (list: readonly DisplayVerdict[]) => (one: DisplayVerdict) =>
-    list.some(({ check }) => check === one.check)
-  const news = (one: DisplayVerdict, holds: boolean): News => {
-    const { check, title, why } = one
+function diffVerdicts(
+  before: readonly DisplayVerdict[],
+  after: readonly DisplayVerdict[],
+  atMs: number,
+): readonly EmbedEvent[] {
+  const isIn = (list: readonly DisplayVerdict[]) => (verdict: DisplayVerdict) =>
+    list.some(({ check }) => check === verdict.check)
+  const toEvent = (verdict: DisplayVerdict, holds: boolean): EmbedEvent => {
+    const { check, title, why } = verdict
     return { type: 'verdict', check, title, holds, why: holds ? '' : why, atMs }
   }
   return [
-    ...now.filter((one) => !isIn(before)(one)).map((one) => news(one, false)),
-    ...before.filter((one) => !isIn(now)(one)).map((one) => news(one, true)),
+    ...after.filter((verdict) => !isIn(before)(verdict)).map((verdict) => toEvent(verdict, false)),
+    ...before.filter((verdict) => !isIn(after)(verdict)).map((verdict) => toEvent(verdict, true)),
   ]
 }
 
-/** Carries out all but `open`. Throws a `ScenarioError`, and nothing has happened then. */
-export function obey(command: Exclude<Command, { type: 'open' }>, player: Player): void {
+/** Runs any command except `open`. Throws `ScenarioError`, with no effect, if the command is invalid. */
+export function runEmbedCommand(command: Exclude<EmbedCommand, { type: 'open' }>, player: Player): void {
   switch (command.type) {
     case 'play':
       return player.play()
@@ -153,10 +164,10 @@ export function obey(command: Exclude<Command, { type: 'open' }>, player: Player
       return player.seek(msToMicros(command.ms))
     case 'intervene': {
       const { line } = command
-      // The player says when; a time of one's own would be overruled in silence.
+      // Reject `atMs` instead of silently overriding it with the playhead's time.
       if ('atMs' in line)
         throw new ScenarioError('line.atMs', formatValue(line['atMs']), 'no time: it happens at the playhead')
-      // The player checks it as any line of a script.
+      // The cast is safe because the player validates the intervention.
       return player.intervene(line as unknown as UntimedIntervention)
     }
   }

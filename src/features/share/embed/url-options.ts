@@ -1,19 +1,18 @@
-/** What the address of an embedded page asks for. What it does not know it leaves as it is. */
-export interface Asked {
-  /** Has a transport. */
+export interface EmbedParams {
+  /** Whether to show the playback controls. */
   readonly controls: boolean
   readonly autoplay: boolean
   readonly scenario?: string
   readonly variant?: string
-  /** The only page to talk with; `*`: whichever is around it; none if what was named is no origin. */
+  /** The allowed parent origin: `*` for any, or absent if the parameter is not a valid origin. */
   readonly origin?: string
 }
 
-export function askedOf(query: string): Asked {
+export function parseEmbedParams(query: string): EmbedParams {
   const params = new URLSearchParams(query)
   const scenario = params.get('scenario')
   const variant = params.get('variant')
-  const origin = originOf(params.get('origin'))
+  const origin = parseOrigin(params.get('origin'))
   return {
     controls: params.get('controls') !== '0',
     autoplay: params.get('autoplay') === '1',
@@ -23,8 +22,8 @@ export function askedOf(query: string): Asked {
   }
 }
 
-/** A mistyped origin must not open the door to all. */
-function originOf(named: string | null): string | undefined {
-  if (named === null) return '*'
-  return URL.canParse(named) && new URL(named).origin === named ? named : undefined
+/** Parses the `origin` parameter. Returns `undefined` if it is invalid, so that a typo does not allow all. */
+function parseOrigin(value: string | null): string | undefined {
+  if (value === null) return '*'
+  return URL.canParse(value) && new URL(value).origin === value ? value : undefined
 }

@@ -12,95 +12,100 @@ import { StageRenderer } from '../../../ui/stage/draw/stage-renderer.ts'
 import type { FrameClock } from '../../../ui/stage/draw/animator.ts'
 import { buildStageFrame } from '../../../ui/stage/draw/frame-diff.ts'
 import { hasProtocolOverlay, loadProtocolOverlay, getOverlayVisuals } from '../../../ui/stage/overlay/registry.ts'
-import { serialised } from './serialise.ts'
+import { serializeSvg } from './serialize-svg.ts'
 import './pictures.css'
 import { formatTime } from '../../../view-model/scene/display-names.ts'
 import { getCaption } from '../../../view-model/narration/caption.ts'
 import { truncateToWidth, textWidth } from '../../../ui/stage/draw/text-measure.ts'
 import { wrapText } from '../../../ui/stage/draw/wrap-text.ts'
-import { sizes, type Look } from './frames.ts'
+import { mediaSizes, type MediaOptions } from './export-settings.ts'
 
-/** Of type, against a laptop's: pictures are looked at small, or from afar. */
-const TYPE_SCALE = 1.1
+/** Text is enlarged because exported images are viewed at small sizes or from a distance. */
+const FONT_SCALE = 1.1
 
-/** What pictures are of. `isVeiled`: lost writes in red would give away the answer to a question that is open. */
-export interface Subject {
+/** The run to export. `hidesOutcome` omits lost-write markers, which would give away an open question. */
+export interface ExportSubject {
   readonly run: Run
-  readonly isVeiled: boolean
+  readonly hidesOutcome: boolean
 }
 
-/** A stage of its own that nobody sees, for pictures of a run at any moment. */
+/** A hidden stage that renders a run at any moment as SVG, for image and video export. */
 export class OffscreenStage {
   readonly width: number
   readonly height: number
-  private readonly subject: Subject
-  private readonly box = document.createElement('div')
+  private readonly subject: ExportSubject
+  private readonly container = document.createElement('div')
   private readonly svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
-  private readonly drawing: StageRenderer
+  private readonly renderer: StageRenderer
   private readonly palette: DiagramPalette
   private readonly fonts: string
 
-  /** `clock`: what movements go by; left out, the page's. */
-  static async open(subject: Subject, look: Look, clock?: FrameClock): Promise<OffscreenStage> {
+  /** Creates a hidden stage. `clock` drives the animations and defaults to the page's clock. */
+  static async open(subject: ExportSubject, options: MediaOptions, clock?: FrameClock): Promise<OffscreenStage> {
     const fonts = await getEmbeddedFontCss()
-    return new OffscreenStage(subject, look, fonts, clock)
+    return new OffscreenStage(subject, options, fonts, clock)
   }
 
-  private constructor(subject: Subject, { size, theme }: Look, fonts: string, clock: FrameClock | undefined) {
+  private constructor(
+    subject: ExportSubject,
+    { size, theme }: MediaOptions,
+    fonts: string,
+    clock: FrameClock | undefined,
+  ) {
     this.subject = subject
     this.fonts = fonts
     this.palette = getThemePalette(theme)
-    const { width, height } = sizes[size]
+    const { width, height } = mediaSizes[size]
     this.width = width
     this.height = height
-    const { box, svg } = this
-    box.className = 'off-stage'
-    box.dataset['theme'] = theme
-    box.inert = true
-    box.style.width = `${width}px`
-    box.style.height = `${height - LEGEND_PX}px`
+    const { container, svg } = this
+    container.className = 'off-stage'
+    container.dataset['theme'] = theme
+    container.inert = true
+    container.style.width = `${width}px`
+    container.style.height = `${height - LEGEND_PX}px`
     svg.setAttribute('class', 'stage')
-    box.append(svg)
-    document.body.append(box)
-    this.drawing = new StageRenderer(svg, () => false, clock)
-    this.drawing.faultEffects = new FaultEffects(this.drawing)
-    addResponseCards(this.drawing)
-    this.drawing.resize({ width, height: height - LEGEND_PX, scale: TYPE_SCALE })
+    container.append(svg)
+    document.body.append(container)
+    this.renderer = new StageRenderer(svg, () => false, clock)
+    this.renderer.faultEffects = new FaultEffects(this.renderer)
+    addResponseCards(this.renderer)
+    this.renderer.resize({ width, height: height - LEGEND_PX, scale: FONT_SCALE })
   }
 
-  /** The whole picture as an SVG file. `isResting`: as while the run is paused, with words that nobody could read in motion. */
-  async svgAt(at: Micros, moment: Moment, isResting: boolean): Promise<string> {
+  /** Returns a complete SVG file. `isPaused` adds the labels that are shown only while playback is paused. */
+  async renderSvg(at: Micros, moment: Moment, isPaused: boolean): Promise<string> {
     const { subject, svg, width, height, palette } = this
-    const { run, isVeiled } = subject
+    const { run, hidesOutcome } = subject
     const { plan } = run
-    svg.toggleAttribute('data-resting', isResting)
+    svg.toggleAttribute('data-resting', isPaused)
     await loadProtocolOverlay(plan.protocol)
-    this.drawing.draw({
+    this.renderer.draw({
       ...buildStageFrame(run, moment, at),
-      risks: isVeiled ? new Map() : getAtRiskWrites(run, moment),
+      risks: hidesOutcome ? new Map() : getAtRiskWrites(run, moment),
       overlay: hasProtocolOverlay(plan.protocol) ? getOverlayVisuals(run, moment, at) : undefined,
-      isPlaying: !isResting,
+      isPlaying: !isPaused,
     })
-    // The layout of very many nodes loads when it is first asked for, just now: by then it is there, and drawn.
+    // For large clusters, `draw` loads this layout on demand and redraws. Wait for that.
     await import('../../../view-model/scene/layout/ring-layout.ts')
     const y = height - LEGEND_PX
     return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" font-family="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif">
 <title>${escapeHtml(translate(plan.scenario.title))}</title>
 <style>${this.fonts}</style>
 <rect width="${width}" height="${height}" fill="${palette.bg}"/>
-${serialised(svg)}
-${legendOf(run, { at, step: moment.step }, { width, y, palette })}
+${serializeSvg(svg)}
+${renderLegend(run, { at, step: moment.step }, { width, y, palette })}
 </svg>
 `
   }
 
   close(): void {
-    this.drawing.dispose()
-    this.box.remove()
+    this.renderer.dispose()
+    this.container.remove()
   }
 }
 
-/** What stands under the stage in every picture: what it is of, when, and what is happening. */
+/** The legend below the stage: scenario title, time and caption. */
 
 const LEGEND_PX = 112
 const MARGIN_PX = 28
@@ -109,32 +114,36 @@ const CAPTION_PX = 24
 const LINE_PX = 31
 const CAPTION_LINES = 2
 
-interface Placed {
+interface LegendLayout {
   readonly width: number
-  /** Of its upper edge. */
+  /** The top edge. */
   readonly y: number
   readonly palette: DiagramPalette
 }
 
-function legendOf(run: Run, moment: Moment, { width, y, palette }: Placed): string {
+function renderLegend(run: Run, moment: Moment, { width, y, palette }: LegendLayout): string {
   const { plan } = run
   const { tone, text } = getCaption(run, moment)
-  const room = width - 2 * MARGIN_PX
+  const maxWidth = width - 2 * MARGIN_PX
   const time = formatTime(moment.at, plan)
-  const title = truncateToWidth(translate(plan.scenario.title), TITLE_PX, room - textWidth(time, TITLE_PX) - MARGIN_PX)
-  const lines = wrapText(text, (line) => textWidth(line, CAPTION_PX) <= room, CAPTION_LINES)
+  const title = truncateToWidth(
+    translate(plan.scenario.title),
+    TITLE_PX,
+    maxWidth - textWidth(time, TITLE_PX) - MARGIN_PX,
+  )
+  const lines = wrapText(text, (line) => textWidth(line, CAPTION_PX) <= maxWidth, CAPTION_LINES)
 
   const isRtl = document.documentElement.dir === 'rtl'
   const [start, end] = isRtl ? [width - MARGIN_PX, MARGIN_PX] : [MARGIN_PX, width - MARGIN_PX]
-  const words = (said: string, x: number, baseline: number, look: string) =>
-    `<text x="${x}" y="${y + baseline}" direction="${isRtl ? 'rtl' : 'ltr'}" ${look}>${escapeHtml(said)}</text>`
+  const textElement = (content: string, x: number, baseline: number, attributes: string) =>
+    `<text x="${x}" y="${y + baseline}" direction="${isRtl ? 'rtl' : 'ltr'}" ${attributes}>${escapeHtml(content)}</text>`
   const small = `font-size="${TITLE_PX}" fill="${palette.muted}"`
   const large = `font-size="${CAPTION_PX}" font-weight="600" fill="${tone === 'broken' ? palette.lost : palette.ink}"`
   return [
     `<rect y="${y}" width="${width}" height="${LEGEND_PX}" fill="${palette.bg}"/>`,
     `<path d="M0 ${y}H${width}" stroke="${palette.line}" stroke-width="2"/>`,
-    words(title, start, 32, `${small} font-weight="700"`),
-    words(time, end, 32, `${small} font-weight="600" text-anchor="end" font-variant-numeric="tabular-nums"`),
-    ...lines.map((line, place) => words(line, start, 66 + place * LINE_PX, large)),
+    textElement(title, start, 32, `${small} font-weight="700"`),
+    textElement(time, end, 32, `${small} font-weight="600" text-anchor="end" font-variant-numeric="tabular-nums"`),
+    ...lines.map((line, index) => textElement(line, start, 66 + index * LINE_PX, large)),
   ].join('')
 }

@@ -1,27 +1,26 @@
-/** Encoded pictures put into a WebM file: RFC 8794 (EBML) and RFC 9559 (Matroska), as much of them as a silent film needs. */
+/** A minimal WebM muxer for video without audio: RFC 8794 (EBML) and RFC 9559 (Matroska). */
 
-export interface Film {
+export interface WebmInfo {
   readonly width: number
   readonly height: number
   readonly codec: 'V_VP8' | 'V_VP9'
-  readonly lastsMs: number
+  readonly durationMs: number
 }
 
-export interface Frame {
+export interface EncodedFrame {
   readonly atMs: number
-  /** It needs no other picture to be shown. */
   readonly isKey: boolean
   readonly data: Uint8Array<ArrayBuffer>
 }
 
 type Bytes = Uint8Array<ArrayBuffer>
 
-/** From one picture that stands for itself to before the next one. */
-export function webmOf(film: Film, pictures: readonly Frame[]): Blob {
-  const clusters: Frame[][] = []
-  for (const picture of pictures) {
-    if (picture.isKey || clusters.length === 0) clusters.push([])
-    clusters.at(-1)?.push(picture)
+/** Builds a WebM file, starting a new cluster at each keyframe. */
+export function muxWebm(info: WebmInfo, frames: readonly EncodedFrame[]): Blob {
+  const clusters: EncodedFrame[][] = []
+  for (const frame of frames) {
+    if (frame.isKey || clusters.length === 0) clusters.push([])
+    clusters.at(-1)?.push(frame)
   }
   const header = element(0x1a45dfa3, [
     uint(0x4286, 1),
@@ -32,48 +31,48 @@ export function webmOf(film: Film, pictures: readonly Frame[]): Blob {
     uint(0x4287, 2),
     uint(0x4285, 2),
   ])
-  const segment = element(0x18538067, [infoOf(film), tracksOf(film), ...clusters.map(clusterOf)])
+  const segment = element(0x18538067, [infoElement(info), tracksElement(info), ...clusters.map(clusterElement)])
   return new Blob([...header, ...segment], { type: 'video/webm' })
 }
 
-const NS_OF_A_TICK = 1_000_000
+const TICK_NS = 1_000_000
 
-const infoOf = ({ lastsMs }: Film) =>
+const infoElement = ({ durationMs }: WebmInfo) =>
   element(0x1549a966, [
-    uint(0x2ad7b1, NS_OF_A_TICK),
-    float(0x4489, lastsMs),
+    uint(0x2ad7b1, TICK_NS),
+    float(0x4489, durationMs),
     text(0x4d80, 'Faultline'),
     text(0x5741, 'Faultline'),
   ])
 
-const VIDEO = 1
+const VIDEO_TRACK_TYPE = 1
 
-const tracksOf = ({ width, height, codec }: Film) =>
+const tracksElement = ({ width, height, codec }: WebmInfo) =>
   element(0x1654ae6b, [
     element(0xae, [
       uint(0xd7, 1),
       uint(0x73c5, 1),
       uint(0x9c, 0),
-      uint(0x83, VIDEO),
+      uint(0x83, VIDEO_TRACK_TYPE),
       text(0x86, codec),
       element(0xe0, [uint(0xb0, width), uint(0xba, height)]),
     ]),
   ])
 
-function clusterOf(pictures: readonly Frame[]): Bytes[] {
-  const begins = Math.round(pictures[0]?.atMs ?? 0)
-  const blocks = pictures.map(({ atMs, isKey, data }) => {
-    // RFC 9559 §10.2: the track, the time since the cluster began, and the flags.
+function clusterElement(frames: readonly EncodedFrame[]): Bytes[] {
+  const startMs = Math.round(frames[0]?.atMs ?? 0)
+  const blocks = frames.map(({ atMs, isKey, data }) => {
+    // RFC 9559 §10.2: track number, timestamp relative to the cluster, and flags.
     const head = new DataView(new ArrayBuffer(4))
     head.setUint8(0, 0x81)
-    head.setInt16(1, Math.round(atMs) - begins)
+    head.setInt16(1, Math.round(atMs) - startMs)
     head.setUint8(3, isKey ? 0x80 : 0)
     return element(0xa3, [[new Uint8Array(head.buffer), data]])
   })
-  return element(0x1f43b675, [uint(0xe7, begins), ...blocks])
+  return element(0x1f43b675, [uint(0xe7, startMs), ...blocks])
 }
 
-/** RFC 8794 §4–6: an id that says its own length, the length of what follows in eight bytes, and that. */
+/** Encodes an EBML element (RFC 8794 §4–6): id, 8-byte content size, content. */
 function element(id: number, parts: readonly (readonly Bytes[])[]): Bytes[] {
   const content = parts.flat()
   const length = content.reduce((sum, { byteLength }) => sum + byteLength, 0)

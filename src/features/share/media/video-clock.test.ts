@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest'
 import { Animator } from '../../../ui/stage/draw/animator.ts'
-import { FilmClock } from './record.ts'
+import { VideoClock } from './export-video.ts'
 
-test('after its first shot a movement of 250 ms takes seven more of 40 ms, and ends exactly there', () => {
-  const clock = new FilmClock()
+test('ends a 250 ms animation exactly, after seven more 40 ms frames', () => {
+  const clock = new VideoClock()
   const ages: number[] = []
   new Animator(() => false, clock).run(250, (age) => ages.push(age))
-  for (let shot = 0; shot < 10; shot++) clock.advance(40)
+  for (let frame = 0; frame < 10; frame++) clock.advance(40)
   expect(ages).toHaveLength(8)
   expect(ages.every((age, i) => age > (ages[i - 1] ?? -1))).toBe(true)
   expect(ages.at(-1)).toBe(250)
 })
 
-test('what was taken back does not happen', () => {
-  const clock = new FilmClock()
+test('does not advance a stopped animation', () => {
+  const clock = new VideoClock()
   const ages: number[] = []
-  const motion = new Animator(() => false, clock)
-  motion.run(250, (age) => ages.push(age))
+  const animator = new Animator(() => false, clock)
+  animator.run(250, (age) => ages.push(age))
   clock.advance(40)
-  motion.stop()
+  animator.stop()
   clock.advance(40)
   expect(ages).toHaveLength(2)
 })

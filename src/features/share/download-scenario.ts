@@ -4,8 +4,7 @@ import { translate } from '../../lib/i18n.ts'
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { getShownRunSource, type Workspace } from '../../ui/state/workspace.ts'
 
-/** Whoever opens the file is told what is true of its run. */
-export function saveScenario(work: Workspace): void {
-  const scenario = toStandaloneScenario(toPortableRun(work.player.run()), getShownRunSource(work).isPreset)
+export function downloadScenario(workspace: Workspace): void {
+  const scenario = toStandaloneScenario(toPortableRun(workspace.player.run()), getShownRunSource(workspace).isPreset)
   downloadText(toSafeFileName(translate(scenario.title)), JSON.stringify(scenario, null, 2), 'application/json')
 }

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { formatTime } from '../../view-model/scene/display-names.ts'
 import { translate } from '../../lib/i18n.ts'
-import { EmbedThis } from './embed/EmbedThis.tsx'
+import { EmbedSection } from './embed/EmbedSection.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { InlineForm } from '../../ui/components/InlineForm.tsx'
@@ -12,55 +12,54 @@ import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { isLecturePart, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { LinkBox } from './LinkBox.tsx'
-import { SaveHistory } from './SaveHistory.tsx'
-import { saveScenario } from './saveScenario.ts'
-import { useLink, linkForAudience } from './useLink.ts'
+import { HistoryExport } from './HistoryExport.tsx'
+import { downloadScenario } from './download-scenario.ts'
+import { useLink, getAudienceLinkResult } from './useLink.ts'
 import { strings } from './strings.ts'
 import type { Lecture } from '../../runtime/lecture/lecture.ts'
-import { showCode } from './qr-state.ts'
-import { peekChecksum } from './linkTo.ts'
+import { openQrDialog } from './qr-state.ts'
+import { peekChecksum } from './workspace-link.ts'
 
-const Pictures = lazyComponent(() => import('./media/Pictures.tsx'), 'Pictures')
+const MediaExport = lazyComponent(() => import('./media/MediaExport.tsx'), 'MediaExport')
 
-/** The present moment as a link, or as a file, and the way back in. */
-export function Share() {
-  const close = useUi((ui) => ui.openDrawer)
-  const work = useWorkspace()
-  const lecture = useLecturePosition((going) => going.lecture)
+export function SharePanel() {
+  const openDrawer = useUi((ui) => ui.openDrawer)
+  const workspace = useWorkspace()
+  const lecture = useLecturePosition((position) => position.lecture)
   const { at } = usePlayerState()
-  const { plan, timeline } = work.player.run()
-  const made = useLink(work)
+  const { plan, timeline } = workspace.player.run()
+  const result = useLink(workspace)
 
   return (
-    <DrawerPanel title={strings.share()} onClose={() => close(null)}>
-      {lecture && isLecturePart(work) && <WholeLecture lecture={lecture} />}
+    <DrawerPanel title={strings.share()} onClose={() => openDrawer(null)}>
+      {lecture && isLecturePart(workspace) && <LectureLink lecture={lecture} />}
       <Section title={strings.pausedAt({ time: formatTime(at, plan) })}>
-        {made && 'link' in made && <LinkBox link={made.link} title={translate(plan.scenario.title)} />}
-        {made && 'problem' in made && <p className="text-14">{made.problem}</p>}
+        {result && 'link' in result && <LinkBox link={result.link} title={translate(plan.scenario.title)} />}
+        {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
         <p className="mt-4 text-14">
-          {strings.sameCharacters()}{' '}
+          {strings.checksumHint()}{' '}
           <output aria-label={strings.checksum()} className="font-mono text-20 font-bold">
             {peekChecksum(timeline)}
           </output>
         </p>
         <div className="mt-4 flex flex-col items-start gap-2">
-          <Button variant="outline" onClick={() => showCode(null)}>
-            {strings.showCode()}
+          <Button variant="outline" onClick={() => openQrDialog(null)}>
+            {strings.showQrCode()}
           </Button>
-          <Button variant="link" className="text-14" onClick={() => saveScenario(work)}>
+          <Button variant="link" className="text-14" onClick={() => downloadScenario(workspace)}>
             {strings.saveRun()}
           </Button>
         </div>
       </Section>
-      {made && 'link' in made && <EmbedThis link={made.link} />}
+      {result && 'link' in result && <EmbedSection link={result.link} />}
       <Section title={strings.allRuns()}>
-        <p className="mb-2 text-14 text-muted">{strings.whatIsSaved()}</p>
-        <Button variant="outline" onClick={() => close('saved')}>
+        <p className="mb-2 text-14 text-muted">{strings.allRunsHint()}</p>
+        <Button variant="outline" onClick={() => openDrawer('saved')}>
           {strings.openSaved()}
         </Button>
       </Section>
-      <Pictures />
-      <SaveHistory />
+      <MediaExport />
+      <HistoryExport />
       <OpenLink />
       <DownloadOffline />
     </DrawerPanel>
@@ -81,18 +80,17 @@ function OpenLink() {
   )
 }
 
-/** The lecture that the run is a part of, for those who hear it. */
-function WholeLecture({ lecture }: { lecture: Lecture }) {
-  const made = useMemo(() => linkForAudience(lecture), [lecture])
+function LectureLink({ lecture }: { lecture: Lecture }) {
+  const result = useMemo(() => getAudienceLinkResult(lecture), [lecture])
   return (
     <Section title={strings.wholeLecture()}>
-      {'link' in made ? (
-        <LinkBox link={made.link} title={translate(lecture.title) || strings.lecture()} />
+      {'link' in result ? (
+        <LinkBox link={result.link} title={translate(lecture.title) || strings.lecture()} />
       ) : (
-        <p className="text-14">{made.problem}</p>
+        <p className="text-14">{result.problem}</p>
       )}
-      <Button variant="outline" className="mt-4" onClick={() => showCode(lecture)}>
-        {strings.showCode()}
+      <Button variant="outline" className="mt-4" onClick={() => openQrDialog(lecture)}>
+        {strings.showQrCode()}
       </Button>
     </Section>
   )

@@ -14,7 +14,7 @@ import { runInterruptibly } from '../../ui/state/time-slicing.ts'
 interface Format {
   readonly title: () => string
   readonly purpose: () => string
-  readonly ending: string
+  readonly suffix: string
   readonly type: string
   readonly write: (run: Run) => string
 }
@@ -22,22 +22,22 @@ interface Format {
 const formats: readonly Format[] = [
   {
     title: strings.json,
-    purpose: strings.forThisPage,
-    ending: 'history.json',
+    purpose: strings.jsonPurpose,
+    suffix: 'history.json',
     type: 'application/json',
     write: (run) => writeJsonHistory(historyAtEnd(run), run.plan.scenario.id),
   },
   {
     title: strings.edn,
-    purpose: strings.forCheckers,
-    ending: 'history.edn',
+    purpose: strings.ednPurpose,
+    suffix: 'history.edn',
     type: 'application/edn',
     write: (run) => writeEdnHistory(historyAtEnd(run)),
   },
   {
     title: strings.shiViz,
-    purpose: strings.forShiViz,
-    ending: 'shiviz.log',
+    purpose: strings.shiVizPurpose,
+    suffix: 'shiviz.log',
     type: 'text/plain',
     write: ({ plan, timeline: { trace } }) => formatShiVizLog({ plan, trace }),
   },
@@ -45,22 +45,22 @@ const formats: readonly Format[] = [
 
 const historyAtEnd = (run: Run) => getExportedHistory(run, getFaultBands(run, run.timeline.frontier))
 
-/** What the clients of the shown run ask and are answered until its end, in the formats of other tools. */
-export function SaveHistory() {
+/** Buttons that download the run's full operation history in formats for other tools. */
+export function HistoryExport() {
   const { player } = useWorkspace()
-  const save = ({ write, ending, type }: Format) => {
-    // Another run, played to its end: the shown one stays where it is.
+  const save = ({ write, suffix, type }: Format) => {
+    // Simulate a copy to its end, so that the displayed run is unaffected.
     const run = player.run().derive(player.run().plan.scenario)
     runInterruptibly(() => {
       run.timeline.advanceTo(run.plan.endsAt)
-      downloadText(`${run.plan.scenario.id.toLowerCase()}-${ending}`, write(run), type)
+      downloadText(`${run.plan.scenario.id.toLowerCase()}-${suffix}`, write(run), type)
     })
   }
   return (
     <Section title={strings.historyOfRun()}>
       <ul>
         {formats.map((format) => (
-          <li key={format.ending} className="flex items-center justify-between gap-3 border-b border-line py-1">
+          <li key={format.suffix} className="flex items-center justify-between gap-3 border-b border-line py-1">
             <span className="text-14">
               <span className="font-semibold">{format.title()}</span>{' '}
               <span className="text-muted">{format.purpose()}</span>

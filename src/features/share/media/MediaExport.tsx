@@ -5,61 +5,60 @@ import { RadioGroup } from '../../../ui/components/Select.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayer } from '../../../ui/state/usePlayer.ts'
-import { Animation } from './Animation.tsx'
-import { saveStage, saveSpaceTime } from './stage.ts'
+import { VideoExport } from './VideoExport.tsx'
+import { exportStageImage, exportDiagramImage } from './export-image.ts'
 import { strings } from './strings.ts'
-import type { Look, Size, Theme } from './frames.ts'
+import type { MediaOptions, MediaSize, MediaTheme } from './export-settings.ts'
 
-/** As the page is; in a lecture hall that is light. */
-function themeNow(): Theme {
+/** Resolves the page's theme to light or dark. Projector mode counts as light. */
+function getCurrentTheme(): MediaTheme {
   const { theme } = useUi.getState()
   const isDark = theme === 'system' ? matchMedia('(prefers-color-scheme: dark)').matches : theme === 'dark'
   return isDark ? 'dark' : 'light'
 }
 
-/** What is shown as files for slides and notes, and a stretch of it as an animation. */
-export function Pictures() {
+export function MediaExport() {
   const player = usePlayer()
-  const [look, setLook] = useState<Look>(() => ({ size: 'wide', theme: themeNow() }))
+  const [options, setOptions] = useState<MediaOptions>(() => ({ size: 'wide', theme: getCurrentTheme() }))
   return (
-    <Section title={strings.asPicture()}>
+    <Section title={strings.title()}>
       <div className="mb-2 flex flex-wrap gap-x-6">
-        <RadioGroup<Size>
+        <RadioGroup<MediaSize>
           label={strings.size()}
           options={[
             { id: 'wide', title: strings.wide() },
             { id: 'square', title: strings.square() },
           ]}
-          value={look.size}
-          onChange={(size) => setLook({ ...look, size })}
+          value={options.size}
+          onChange={(size) => setOptions({ ...options, size })}
         />
-        <RadioGroup<Theme>
+        <RadioGroup<MediaTheme>
           label={strings.colours()}
           options={[
             { id: 'light', title: strings.light() },
             { id: 'dark', title: strings.dark() },
           ]}
-          value={look.theme}
-          onChange={(theme) => setLook({ ...look, theme })}
+          value={options.theme}
+          onChange={(theme) => setOptions({ ...options, theme })}
         />
       </div>
       <ul>
         <li className="flex items-center justify-between gap-3 border-b border-line py-1 text-14">
           <span>
             <span className="font-semibold">{strings.stage()}</span>{' '}
-            <span className="text-muted">{strings.ofNow()}</span>
+            <span className="text-muted">{strings.stageHint()}</span>
           </span>
-          <SaveAs label={strings.saveStage} save={(kind) => saveStage(player, kind, look)} />
+          <SaveAs label={strings.saveStage} save={(kind) => exportStageImage(player, kind, options)} />
         </li>
         <li className="flex items-center justify-between gap-3 border-b border-line py-1 text-14">
           <span>
             <span className="font-semibold">{strings.spaceTime()}</span>{' '}
-            <span className="text-muted">{strings.untilHere()}</span>
+            <span className="text-muted">{strings.spaceTimeHint()}</span>
           </span>
-          <SaveAs label={strings.saveSpaceTime} save={(kind) => saveSpaceTime(player, kind, look)} />
+          <SaveAs label={strings.saveSpaceTime} save={(kind) => exportDiagramImage(player, kind, options)} />
         </li>
       </ul>
-      <Animation look={look} />
+      <VideoExport options={options} />
     </Section>
   )
 }

@@ -11,13 +11,13 @@ import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { openPreset, openSharedLink } from '../../ui/state/workspace.ts'
 
-/** Whatever comes in is either open, and can be played to its end, or refused in words, or can be stopped: nothing lies between. */
+/** Fuzz tests: any input must open and run to its end, be rejected with a message, or be cancellable. */
 
-/** Everything else passes through, and fails the test. */
-async function answer(open: Promise<{ player: { run(): { timeline: { checksum(): string } } } }>) {
+/** Returns the checksum, the rejection message or 'stopped'. Any other error fails the test. */
+async function getOutcome(open: Promise<{ player: { run(): { timeline: { checksum(): string } } } }>) {
   const before = process.cpuUsage()
-  const giveUp = useUi.subscribe(({ longTask: waiting }) => {
-    if (process.cpuUsage(before).user > 300_000) waiting?.cancel()
+  const unsubscribe = useUi.subscribe(({ longTask }) => {
+    if (process.cpuUsage(before).user > 300_000) longTask?.cancel()
   })
   try {
     const { player } = await open
@@ -27,8 +27,8 @@ async function answer(open: Promise<{ player: { run(): { timeline: { checksum():
     if (isAbortError(error)) return 'stopped'
     throw error
   } finally {
-    giveUp()
-    // Of the processor's time: the machine may be busy with other things.
+    unsubscribe()
+    // Measure CPU time rather than wall time, because the machine may be busy.
     expect(process.cpuUsage(before).user).toBeLessThan(2_500_000)
   }
 }
@@ -39,28 +39,28 @@ const bodies = corpus.map(({ link }) => {
   return bytes.subarray(size + 2)
 })
 
-test('links with bytes changed and the check made good', async () => {
+test('handles links with mutated bytes and a valid integrity check', async () => {
   const edit = fc.tuple(fc.nat(4000), fc.integer({ min: 1, max: 255 }))
   await fc.assert(
     fc.asyncProperty(fc.constantFrom(...bodies), fc.array(edit, { maxLength: 4 }), async (body, edits) => {
       const bytes = Uint8Array.from(body)
-      for (const [place, bits] of edits) {
-        const at = place % bytes.length
+      for (const [offset, bits] of edits) {
+        const at = offset % bytes.length
         bytes[at] = (bytes[at] ?? 0) ^ bits
       }
-      expect(await answer(openSharedLink(wrapLinkBody('A', bytes)))).toMatch(/\w/)
+      expect(await getOutcome(openSharedLink(wrapLinkBody('A', bytes)))).toMatch(/\w/)
     }),
     { numRuns: 300 },
   )
 }, 60_000)
 
 const scenarios = await Promise.all(scenarioIds.map(loadScenario))
-const works = await Promise.all(
+const workspaces = await Promise.all(
   ['E3', 'F1'].map(async (id) => {
-    const work = await openPreset(id)
-    work.player.seek(1_000_000)
-    work.player.intervene({ do: 'crash', node: 'n2' })
-    return serializeWorkspace(work)
+    const workspace = await openPreset(id)
+    workspace.player.seek(1_000_000)
+    workspace.player.intervene({ do: 'crash', node: 'n2' })
+    return serializeWorkspace(workspace)
   }),
 )
 
@@ -70,15 +70,15 @@ const pathsOf = (value: unknown, path: Path = []): Path[] =>
     ? [path, ...Object.entries(value).flatMap(([key, child]) => pathsOf(child, [...path, key]))]
     : [path]
 
-function withValue(value: unknown, [key, ...rest]: Path, put: unknown): unknown {
-  if (key === undefined) return put
+function withValue(value: unknown, [key, ...rest]: Path, replacement: unknown): unknown {
+  if (key === undefined) return replacement
   const copy = (Array.isArray(value) ? [...value] : { ...(value as object) }) as Record<string, unknown>
-  copy[key] = withValue(copy[key], rest, put)
+  copy[key] = withValue(copy[key], rest, replacement)
   return copy
 }
 
-test('files in which anything stands instead of a field', async () => {
-  const file = fc.constantFrom<unknown>(...scenarios, ...works)
+test('handles files with a field replaced by an arbitrary value', async () => {
+  const file = fc.constantFrom<unknown>(...scenarios, ...workspaces)
   const change = file.chain((json) =>
     fc.tuple(
       fc.constant(json),
@@ -86,7 +86,7 @@ test('files in which anything stands instead of a field', async () => {
       fc.oneof(
         fc.jsonValue({ maxDepth: 3 }),
         fc.constantFrom<unknown>(0, -1, 1e9, 1e-3, 'n1', '@leader', '__proto__', [0, 0], [], {}, [[]]),
-        // Something of its own at a place where it does not belong.
+        // A value from elsewhere in the same file.
         fc
           .constantFrom(...pathsOf(json))
           .map((path) => path.reduce((inner, key) => (inner as Record<string, unknown>)[key], json)),
@@ -94,21 +94,23 @@ test('files in which anything stands instead of a field', async () => {
     ),
   )
   await fc.assert(
-    fc.asyncProperty(change, async ([json, path, put]) => {
-      const text = JSON.stringify(withValue(json, path, put)) ?? ''
-      expect(await answer(openFileContent(text, 'a.json'))).toMatch(/\w/)
+    fc.asyncProperty(change, async ([json, path, replacement]) => {
+      const text = JSON.stringify(withValue(json, path, replacement)) ?? ''
+      expect(await getOutcome(openFileContent(text, 'a.json'))).toMatch(/\w/)
     }),
     { numRuns: 500 },
   )
 }, 60_000)
 
-test('files that were cut, or of which some characters are others', async () => {
-  const texts = [...scenarios, ...works].map((json) => JSON.stringify(json))
+test('handles files with deleted or replaced characters', async () => {
+  const texts = [...scenarios, ...workspaces].map((json) => JSON.stringify(json))
   const edit = fc.tuple(fc.nat(), fc.nat(30), fc.string({ unit: 'binary', maxLength: 4 }))
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...texts), edit, async (text, [place, cut, put]) => {
-      const at = place % text.length
-      expect(await answer(openFileContent(text.slice(0, at) + put + text.slice(at + cut), 'a.json'))).toMatch(/\w/)
+    fc.asyncProperty(fc.constantFrom(...texts), edit, async (text, [offset, cut, replacement]) => {
+      const at = offset % text.length
+      expect(
+        await getOutcome(openFileContent(text.slice(0, at) + replacement + text.slice(at + cut), 'a.json')),
+      ).toMatch(/\w/)
     }),
     { numRuns: 300 },
   )

@@ -7,14 +7,11 @@ import { toLinkMoment } from '../../ui/state/link-moment.ts'
 import { createStepLimitError, defaultBudget, getStepLimit } from '../../core/engine/budget.ts'
 import { type Timeline } from '../../core/engine/timeline.ts'
 
-/**
- * The run that is shown, at the moment that is shown: the part of the address from `#` on. Throws a `LinkError`, also where no page would
- * play it.
- */
-export async function linkTo(work: Workspace): Promise<string> {
-  const { timeline, plan } = work.player.run()
+/** Returns the URL hash for the displayed run and moment. Throws `LinkError`, also if the run is too long. */
+export async function createWorkspaceLink(workspace: Workspace): Promise<string> {
+  const { timeline, plan } = workspace.player.run()
   try {
-    // An extended run has a larger budget than the page that opens the link.
+    // A run that the user extended has a larger step budget than the page that opens the link.
     const limit = getStepLimit(plan, defaultBudget)
     if (timeline.simulatedSteps <= limit) await computeRunChecksum(timeline)
     if (timeline.simulatedSteps > limit) throw createStepLimitError(plan, limit)
@@ -25,21 +22,25 @@ export async function linkTo(work: Workspace): Promise<string> {
       'Let it end sooner, or ask for less.',
     )
   }
-  return linkWith(timeline.checksum(), work)
+  return createLinkWithChecksum(timeline.checksum(), workspace)
 }
 
-/** At once: the run is not played for it, so the link says nothing of what it comes to. Of links of version 1 nobody compares that. */
-export const linkAtOnce = (work: Workspace): Promise<string> => linkWith('AAAA', work, 1)
+/** Creates a link without simulating the run. The checksum is a placeholder; protocol version 1 skips the check. */
+export const createUncheckedLink = (workspace: Workspace): Promise<string> =>
+  createLinkWithChecksum('AAAA', workspace, 1)
 
-/** The same with four characters for which the run need not be played to its end. */
-export async function linkWith(checksum: string, work: Workspace, protocolVersion?: number): Promise<string> {
-  const { createShareLink: makeLink } = await import('../../runtime/share-link/share-run.ts')
-  const { player } = work
+export async function createLinkWithChecksum(
+  checksum: string,
+  workspace: Workspace,
+  protocolVersion?: number,
+): Promise<string> {
+  const { createShareLink } = await import('../../runtime/share-link/share-run.ts')
+  const { player } = workspace
   const { moment } = player.getState()
-  const { origin, isPreset, variant } = getShownRunSource(work)
+  const { origin, isPreset, variant } = getShownRunSource(workspace)
   const run = player.run()
   const { protocol } = run.plan
-  return makeLink(
+  return createShareLink(
     {
       origin,
       isPreset,
@@ -53,9 +54,9 @@ export async function linkWith(checksum: string, work: Workspace, protocolVersio
   )
 }
 
-/** Most runs are shorter than this, so their checksum appears in the first render. */
+/** Steps simulated during a render. Most runs are shorter, so their checksum appears immediately. */
 const STEPS_IN_RENDER = 5000
 
-/** Returns the checksum if it is known or cheap, else ''. A view that uses `useLink` renders again once it is known. */
+/** Returns the checksum if it is known or cheap to compute, else ''. `useLink` re-renders once it is known. */
 export const peekChecksum = (timeline: Timeline): string =>
   ignoreScenarioError(() => timeline.advanceChecksum(STEPS_IN_RENDER)) ? timeline.checksum() : ''

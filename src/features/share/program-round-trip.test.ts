@@ -16,7 +16,7 @@ import { prettyPrintJson } from '../scenario-editor/text/format-json.ts'
 import { serializeWorkspace } from '../saved-work/serialize.ts'
 import { openFileContent } from '../saved-work/deserialize.ts'
 
-/** The longest program that there may be goes through every door that a scenario takes. */
+/** Checks that a program of the maximum length passes through every entry point for scenarios. */
 
 const text = `every('beat', 100, () => send(peers, 'news'))\non('news', () => {})\n//`.padEnd(
   inputLimits.programChars,
@@ -28,39 +28,39 @@ const scenario = createProgramScenario(text, {
 })
 const protocol = await loadProtocolFor(scenario)
 const { checksum } = runToEnd(scenario, protocol)
-const linkOf = (run: Scenario) =>
+const createLink = (run: Scenario) =>
   createShareLink(
     { origin: run, isPreset: false, scenario: run, protocolVersion: protocol.version, checksum },
     protocol,
   )
 
-test('as a link it is the same run, and a stranger’s', async () => {
-  const work = await openSharedLink(linkOf(scenario))
-  expect(work.protocol.source?.text).toBe(text)
-  expect(work.hasCustomText).toBe(true)
+test('opens a program from a link and marks it as third-party content', async () => {
+  const workspace = await openSharedLink(createLink(scenario))
+  expect(workspace.protocol.source?.text).toBe(text)
+  expect(workspace.hasCustomText).toBe(true)
 })
 
-test('as a file, and as saved work with an act in it', async () => {
-  const work = await openFileContent(JSON.stringify(scenario), 'mine.json')
-  work.player.intervene({ do: 'crash', node: 'n2' })
-  const saved = serializeWorkspace(work)
+test('round-trips a program through a scenario file and a saved workspace', async () => {
+  const workspace = await openFileContent(JSON.stringify(scenario), 'mine.json')
+  workspace.player.intervene({ do: 'crash', node: 'n2' })
+  const saved = serializeWorkspace(workspace)
   expect(serializeWorkspace(await openFileContent(JSON.stringify(saved), 'saved.json'))).toEqual(saved)
 })
 
-test('as the editor’s text, where a mistake in it is told with the program’s own line', async () => {
+test('parses a program in the editor and reports errors by program line', async () => {
   expect(await parseScenarioText(prettyPrintJson(scenario))).toMatchObject({ scenario: { program: { text } } })
   expect(findScenarioWarning(prettyPrintJson(scenario), scenario, protocol)).toBeNull()
   expect(JSON.stringify(await parseScenarioText(prettyPrintJson(createProgramScenario('\n)'))))).toContain('line 2')
 })
 
-test('handed in to an exercise, unless it is another program than the one that was given', async () => {
+test('grades a submission only if its program is unchanged', async () => {
   const exercise = { authored: scenario, goal: { expect: [] } }
-  const catalog = { ids: scenarioIds, loadScenario, loadProtocolFor }
-  const judge = (run: Scenario) =>
-    gradeLink(linkOf(run), exercise, catalog, async (done, by) => replaySolution(done, by, protocol))
-  const done = { ...scenario, script: [] }
-  expect(await judge(done)).toMatchObject({ kind: 'judged' })
-  expect(await judge({ ...done, ...toProgramFields('') })).toMatchObject({
+  const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
+  const grade = (run: Scenario) =>
+    gradeLink(createLink(run), exercise, registry, async (solution, spec) => replaySolution(solution, spec, protocol))
+  const edited = { ...scenario, script: [] }
+  expect(await grade(edited)).toMatchObject({ kind: 'judged' })
+  expect(await grade({ ...edited, ...toProgramFields('') })).toMatchObject({
     kind: 'strange',
     changedFields: ['program'],
   })

@@ -1,0 +1,76 @@
+import { useState } from 'react'
+import { translate } from '../../../lib/i18n.ts'
+import { Select, Checkbox } from '../../../ui/components/Select.tsx'
+import { Section } from '../../../ui/components/Section.tsx'
+import { useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { strings as pageStrings } from '../../../ui/strings.ts'
+import { CopyBox } from '../LinkBox.tsx'
+import { shareSite } from '../share-url.ts'
+import { strings } from './strings.ts'
+import { buildEmbedSnippet } from './snippet.ts'
+
+const themes = [
+  { id: '', title: strings.systemTheme },
+  { id: 'light', title: strings.light },
+  { id: 'dark', title: strings.dark },
+] as const
+
+export function EmbedSection({ link }: { link: string }) {
+  const { origin } = useWorkspace()
+  const [options, setOptions] = useState<EmbedOptions>({ hasControls: true, shouldAutoplay: false, theme: '' })
+  // This page has no URL that another page could embed.
+  if (shareSite.reach === 'nowhere') return null
+
+  const change = (patch: Partial<EmbedOptions>) => setOptions({ ...options, ...patch })
+  const url = buildEmbedUrl(shareSite.url, link, options)
+  const code = buildEmbedSnippet(url, pageStrings.title({ scenario: translate(origin.title) }))
+  return (
+    <Section title={strings.embedThis()}>
+      <p className="text-14">
+        {strings.embedPurpose()} {shareSite.reach !== 'everyone' && strings.reachabilityNote()}
+      </p>
+      <div className="flex flex-wrap items-center gap-x-5 text-14">
+        <Checkbox checked={options.hasControls} onChange={(hasControls) => change({ hasControls })}>
+          {strings.controls()}
+        </Checkbox>
+        <Checkbox checked={options.shouldAutoplay} onChange={(shouldAutoplay) => change({ shouldAutoplay })}>
+          {strings.autoplay()}
+        </Checkbox>
+        <Select
+          label={strings.theme()}
+          options={themes.map(({ id, title }) => ({ id, title: title() }))}
+          value={options.theme}
+          onChange={(theme) => change({ theme })}
+        />
+      </div>
+      <CopyBox label={strings.code()} text={code} labels={strings}>
+        <a
+          href={new URL('embed.md', shareSite.url).href}
+          target="_blank"
+          rel="noopener"
+          className="inline-flex min-h-11 items-center text-14 text-muted underline underline-offset-4 hover:text-ink"
+        >
+          {strings.howTo()}
+        </a>
+      </CopyBox>
+    </Section>
+  )
+}
+
+interface EmbedOptions {
+  readonly hasControls: boolean
+  readonly shouldAutoplay: boolean
+  readonly theme: '' | 'light' | 'dark'
+}
+
+/** Builds the URL of an embedded page. `pageUrl` must have no query or hash, and `link` must start with `#`. */
+export function buildEmbedUrl(pageUrl: string, link: string, options: EmbedOptions): string {
+  const { hasControls, shouldAutoplay, theme } = options
+  const query = new URLSearchParams({
+    embed: '1',
+    ...(!hasControls && { controls: '0' }),
+    ...(shouldAutoplay && { autoplay: '1' }),
+    ...(theme !== '' && { theme }),
+  })
+  return `${pageUrl}?${query.toString()}${link}`
+}

@@ -1,0 +1,61 @@
+import type { Player } from '../../../runtime/player/player.ts'
+import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
+import { downloadImage, type ImageFormat } from '../../../ui/browser/download.ts'
+import { OffscreenStage } from './OffscreenStage.ts'
+import { getMediaFileName, type MediaOptions, mediaSizes } from './export-settings.ts'
+import { getDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { getPlaybackFrontier } from '../../../ui/timeline/playback-frontier.ts'
+import { renderDiagramSvg } from '../../../ui/timeline/spacetime/export-svg.ts'
+import { getLegibleDiagramZoom, DEFAULT_DIAGRAM_SIZES } from '../../../ui/timeline/spacetime/diagram-sizes.ts'
+
+export async function exportStageImage(player: Player, format: ImageFormat, options: MediaOptions): Promise<void> {
+  const run = player.run()
+  const { at, moment } = player.getState()
+  const stage = await OffscreenStage.open({ run, hidesOutcome: isOutcomeHidden(player) }, options)
+  try {
+    const svg = await stage.renderSvg(at, moment, true)
+    const { plan } = run
+    await downloadImage(getMediaFileName(plan.scenario.id, [at], plan, format), svg, format)
+  } finally {
+    stage.close()
+  }
+}
+
+/** The maximum diagram width. A wider image would exceed the canvas size limit at 2× resolution. */
+const MAX_WIDTH_PX = 8000
+
+/** Downloads an image of the space-time diagram, up to the furthest moment played. */
+export async function exportDiagramImage(
+  player: Player,
+  format: ImageFormat,
+  { size, theme }: MediaOptions,
+): Promise<void> {
+  const { timeline, plan } = player.run()
+  const frontier = getPlaybackFrontier(player)
+  const model = getDiagramModel(timeline, frontier)
+  // Each call processes only one frame's worth of events.
+  while (!model.advance(frontier));
+
+  const { lanes } = model
+  const {
+    labelWidth,
+    spacingRange: [, laneSpacing],
+  } = DEFAULT_DIAGRAM_SIZES
+  const visibleWidth = mediaSizes[size].width - labelWidth
+  const width = Math.min(
+    MAX_WIDTH_PX,
+    Math.max(visibleWidth, (visibleWidth * getLegibleDiagramZoom(plan, visibleWidth) * frontier.at) / plan.endsAt),
+  )
+  const scale = width / Math.max(1, frontier.at)
+  const coords = {
+    scale,
+    left: 0,
+    right: width,
+    repeatLabelX: 0,
+    lanes,
+    laneSpacing,
+    firstLaneY: Math.round(laneSpacing * 0.64),
+  }
+  const svg = await renderDiagramSvg(player, { model, coords, cone: undefined, sizes: DEFAULT_DIAGRAM_SIZES, theme })
+  await downloadImage(getMediaFileName(`${plan.scenario.id}-space-time`, [frontier.at], plan, format), svg, format)
+}

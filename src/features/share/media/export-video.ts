@@ -1,0 +1,126 @@
+import type { LoopInterval } from '../../../runtime/player/session.ts'
+import { OffscreenStage, type ExportSubject } from './OffscreenStage.ts'
+import type { VideoFormat } from './video-formats.ts'
+import { getFrameTimes, getMediaFileName, type MediaOptions } from './export-settings.ts'
+import { create } from 'zustand'
+import { loadSvgImage, downloadBlob } from '../../../ui/browser/download.ts'
+import { useUi } from '../../../ui/state/ui-store.ts'
+import { strings } from './strings.ts'
+import type { FrameClock } from '../../../ui/stage/draw/animator.ts'
+
+interface VideoRequest extends ExportSubject {
+  readonly interval: LoopInterval
+  readonly options: MediaOptions
+  readonly format: VideoFormat
+}
+
+interface RecordingHooks {
+  readonly signal: AbortSignal
+  readonly onFrame: (done: number, all: number) => void
+}
+
+/** Renders a video frame by frame without blocking the page. Rejects with the signal's reason if aborted. */
+async function recordVideo(
+  { run, hidesOutcome, interval, options, format }: VideoRequest,
+  { signal, onFrame }: RecordingHooks,
+): Promise<Blob> {
+  const { timeline, plan } = run
+  const frameTimes = getFrameTimes(interval, plan.pace, format.frameMs, format.maxDurationMs)
+  const clock = new VideoClock()
+  const stage = await OffscreenStage.open({ run, hidesOutcome }, options, clock)
+  const canvas = new OffscreenCanvas(stage.width * format.scale, stage.height * format.scale)
+  const context = canvas.getContext('2d', { willReadFrequently: true })
+  const recorder = format.open(canvas)
+  try {
+    for (const [index, at] of frameTimes.entries()) {
+      await nextTask()
+      signal.throwIfAborted()
+      if (index > 0) clock.advance(format.frameMs)
+      timeline.advanceTo(at)
+      const svg = await stage.renderSvg(at, timeline.momentAt(at), false)
+      context?.drawImage(await loadSvgImage(svg), 0, 0, canvas.width, canvas.height)
+      await recorder.add()
+      onFrame(index + 1, frameTimes.length)
+    }
+    return await Promise.race([recorder.finish(), rejectOnAbort(signal)])
+  } finally {
+    recorder.close()
+    stage.close()
+  }
+}
+
+const nextTask = () => new Promise((resolve) => setTimeout(resolve))
+
+const rejectOnAbort = (signal: AbortSignal) =>
+  new Promise<never>((_, reject) => {
+    // oxlint-disable-next-line typescript/prefer-promise-reject-errors -- forwards the caller's abort reason
+    signal.addEventListener('abort', () => reject(signal.reason), { once: true })
+  })
+
+/** The progress of the running video export, in frames. Global, so that it survives closing the panel. */
+interface ExportProgress {
+  readonly done: number
+  readonly all: number
+}
+
+export const useVideoExport = create<{ readonly progress: ExportProgress | null }>()(() => ({ progress: null }))
+
+let controller: AbortController | undefined
+
+/** Records and downloads a video, cancelling any export in progress. */
+export async function exportVideo(request: VideoRequest): Promise<void> {
+  cancelVideoExport()
+  const current = new AbortController()
+  controller = current
+  const { showToast } = useUi.getState()
+  useVideoExport.setState({ progress: { done: 0, all: 1 } })
+  try {
+    const blob = await recordVideo(request, {
+      signal: current.signal,
+      onFrame: (done, all) => useVideoExport.setState({ progress: { done, all } }),
+    })
+    const { run, interval, format } = request
+    const { plan } = run
+    const name = getMediaFileName(plan.scenario.id, [interval.from, interval.to], plan, format.extension)
+    downloadBlob(name, blob)
+    showToast({ text: strings.saved({ name }) })
+  } catch (error) {
+    if (current.signal.aborted) return
+    showToast({ text: strings.failed({ why: error instanceof Error ? error.message : String(error) }) })
+  } finally {
+    if (controller === current) useVideoExport.setState({ progress: null })
+  }
+}
+
+export function cancelVideoExport(): void {
+  controller?.abort()
+  useVideoExport.setState({ progress: null })
+}
+
+/** An animation clock that advances one video frame at a time, however long rendering takes. */
+export class VideoClock implements FrameClock {
+  private time = 0
+  private lastId = 0
+  private readonly callbacks = new Map<number, (now: number) => void>()
+
+  now(): number {
+    return this.time
+  }
+
+  request(callback: (now: number) => void): number {
+    this.lastId++
+    this.callbacks.set(this.lastId, callback)
+    return this.lastId
+  }
+
+  cancel(request: number): void {
+    this.callbacks.delete(request)
+  }
+
+  advance(ms: number): void {
+    this.time += ms
+    const due = [...this.callbacks.values()]
+    this.callbacks.clear()
+    for (const callback of due) callback(this.time)
+  }
+}
