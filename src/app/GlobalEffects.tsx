@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { Interrupted } from '../core/engine/cooperative-scheduler.ts'
 import { FileDrop } from './FileDrop.tsx'
-import { listenToKeys } from '../features/shortcuts/keys.ts'
+import { installKeyBindings } from '../features/shortcuts/key-bindings.ts'
 import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ToastBar } from '../ui/notifications/ToastBar.tsx'
@@ -44,7 +44,7 @@ export function GlobalEffects() {
   useEffect(() => trackProgress(work), [work])
   useEffect(() => syncNarration(work), [work])
   useEffect(
-    () => listenToKeys(work.player, (by) => void stepLecture(work, createWorkspaceSwitcher(work, opener), by)),
+    () => installKeyBindings(work.player, (by) => void stepLecture(work, createWorkspaceSwitcher(work, opener), by)),
     [work, opener],
   )
   useEffect(() => syncUrl(work), [work])

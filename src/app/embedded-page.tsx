@@ -12,7 +12,7 @@ import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
 import { TimelinePlace } from './TimelinePlace.tsx'
 import { getWorkspaceTitle } from '../ui/state/workspace-helpers.ts'
 import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
-import { listenToKeys } from '../features/shortcuts/keys.ts'
+import { installKeyBindings } from '../features/shortcuts/key-bindings.ts'
 import { NoticeBar } from '../ui/notifications/NoticeBar.tsx'
 import { ToastBar } from '../ui/notifications/ToastBar.tsx'
 import { LiveRegion } from '../ui/live-region/LiveRegion.tsx'
@@ -61,7 +61,7 @@ function Embedded({ first, asked }: { first: Workspace; asked: EmbedParams }) {
   useTheme()
   useEffect(installFocusRestorer, [])
   useEffect(() => tickWhilePlaying(player), [player])
-  useEffect(() => listenToKeys(player, (by) => player.stepStop(by)), [player])
+  useEffect(() => installKeyBindings(player, (by) => player.stepStop(by)), [player])
   useEffect(() => {
     const host = getEmbedHost(window, asked.origin)
     if (!host) return undefined

@@ -30,7 +30,7 @@ const Marks = lazyComponent(() => import('../../features/classroom/lecturer/Grad
 const SavedPanel = lazyComponent(() => import('../../features/saved-work/SavedWorkPanel.tsx'), 'SavedWorkPanel')
 const Builder = lazyComponent(() => import('../../features/scenario-editor/ScenarioEditor.tsx'), 'ScenarioEditor')
 const LiteraturePage = lazyComponent(() => import('../../features/validation/ValidationPage.tsx'), 'ValidationPage')
-const Help = lazyComponent(() => import('../../features/shortcuts/Help.tsx'), 'Help')
+const Help = lazyComponent(() => import('../../features/shortcuts/HelpPanel.tsx'), 'HelpPanel')
 
 function SubmitDrawer() {
   const isInRoom = useClassroomRole(({ role }) => role === 'phone')

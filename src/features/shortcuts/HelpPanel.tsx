@@ -5,24 +5,24 @@ import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { useUi, type Theme } from '../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
 
-type Sentence = () => string
+type Text = () => string
 
-const keys: readonly (readonly [key: Sentence, does: Sentence])[] = [
+const keys: readonly (readonly [key: Text, does: Text])[] = [
   [strings.space, strings.playPause],
-  [strings.arrows, strings.event],
-  [strings.shiftArrows, strings.significantEvent],
-  [strings.pages, strings.stop],
-  [strings.homeEnd, strings.beginningEnd],
+  [strings.arrows, strings.stepEvent],
+  [strings.shiftArrows, strings.stepSignificant],
+  [strings.pageKeys, strings.stepStop],
+  [strings.homeEnd, strings.seekStartEnd],
   [strings.tabArrows, strings.onStage],
   [strings.enter, strings.menu],
   [strings.delete, strings.dropOrCut],
-  [strings.escape, strings.putBackOrEnd],
+  [strings.escape, strings.cancelToolOrExit],
   [strings.controlZ, strings.undo],
   [strings.shiftControlZ, strings.redo],
 ]
 const withShift = (letter: string) => () => strings.withShift({ letter })
 const withOrWithoutShift = (letter: string) => () => strings.withOrWithoutShift({ letter })
-const letterKeys: readonly (readonly [key: string | Sentence, does: Sentence])[] = [
+const letterKeys: readonly (readonly [key: string | Text, does: Text])[] = [
   ['W', strings.write],
   ['D C K S', strings.tools],
   ['H', strings.history],
@@ -32,11 +32,11 @@ const letterKeys: readonly (readonly [key: string | Sentence, does: Sentence])[]
   ['X', strings.compare],
   ['I', strings.details],
   ['R', strings.runs],
-  ['E', strings.code],
+  ['E', strings.qrCode],
   [withOrWithoutShift('M'), strings.stepMessage],
   [withOrWithoutShift('N'), strings.stepNode],
-  ['V', strings.untilBroken],
-  ['L', strings.untilLed],
+  ['V', strings.untilViolation],
+  ['L', strings.untilLeader],
   ['Q', strings.untilQuiet],
   ['[ ]', strings.loop],
   ['\\', strings.clearLoop],
@@ -52,45 +52,45 @@ const letterKeys: readonly (readonly [key: string | Sentence, does: Sentence])[]
   ['?', strings.thisList],
 ]
 
-const byHand = [
-  strings.tool,
-  strings.back,
-  strings.region,
-  strings.bare,
-  strings.term,
-  strings.everyAct,
-  strings.actInThePast,
+const pointerTips = [
+  strings.toolsTip,
+  strings.repairTip,
+  strings.regionTip,
+  strings.noToolTip,
+  strings.glossaryTip,
+  strings.scriptTip,
+  strings.branchTip,
 ]
 
-const themes: readonly { readonly id: Theme; readonly title: Sentence }[] = [
+const themes: readonly { readonly id: Theme; readonly title: Text }[] = [
   { id: 'system', title: strings.system },
   { id: 'light', title: strings.light },
   { id: 'dark', title: strings.dark },
   { id: 'projector', title: strings.projector },
 ]
 
-export function Help() {
+export function HelpPanel() {
   const openDrawer = useUi((ui) => ui.openDrawer)
-  // A phone has none.
-  const hasKeys = !useMediaQuery('(pointer: coarse)')
+  // Assume that touch devices have no keyboard.
+  const hasKeyboard = !useMediaQuery('(pointer: coarse)')
   const { letterKeys: isOn, setLetterKeys, theme, setTheme } = useUi()
   return (
     <DrawerPanel title={strings.help()} onClose={() => openDrawer(null)}>
-      <Section title={strings.byHand()}>
+      <Section title={strings.pointerSection()}>
         <ul className="list-disc space-y-1.5 ps-5 text-14">
-          {byHand.map((sentence) => (
-            <li key={sentence()}>{sentence()}</li>
+          {pointerTips.map((tip) => (
+            <li key={tip()}>{tip()}</li>
           ))}
         </ul>
       </Section>
-      {hasKeys && (
+      {hasKeyboard && (
         <>
           <Section title={strings.keys()}>
             <KeyList keys={keys} />
           </Section>
-          <Section title={strings.letters()}>
+          <Section title={strings.letterKeys()}>
             <Checkbox checked={isOn} onChange={setLetterKeys}>
-              {strings.lettersAct()}
+              {strings.enableLetterKeys()}
             </Checkbox>
             <KeyList keys={letterKeys} />
           </Section>
@@ -111,15 +111,15 @@ export function Help() {
   )
 }
 
-function KeyList({ keys: list }: { keys: readonly (readonly [key: string | Sentence, does: Sentence])[] }) {
+function KeyList({ keys: list }: { keys: readonly (readonly [key: string | Text, does: Text])[] }) {
   return (
     <dl className="grid grid-cols-[fit-content(45%)_1fr] gap-x-5 gap-y-1.5 text-14">
-      {list.map(([name, does]) => {
+      {list.map(([name, description]) => {
         const key = typeof name === 'string' ? name : name()
         return (
           <div key={key} className="contents">
             <dt className="font-mono font-semibold">{key}</dt>
-            <dd className="text-muted">{does()}</dd>
+            <dd className="text-muted">{description()}</dd>
           </div>
         )
       })}

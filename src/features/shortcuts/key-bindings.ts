@@ -17,32 +17,32 @@ import { strings } from './strings.ts'
 import type { StageTarget } from '../../ui/state/stage-target.ts'
 import { getFocusedOrSelectedNode } from '../../ui/stage/input/focused-node.ts'
 
-/** `turn`: what a clicker's two buttons do. */
-type Turn = (by: 1 | -1) => void
-type Handler = (player: Player, turn: Turn) => void
+/** Handler for a presentation clicker's back and forward buttons. */
+type Navigate = (direction: 1 | -1) => void
+type Handler = (player: Player, navigate: Navigate) => void
 
-/** Everywhere on the page, except where the focused control has its own use for the key. */
-const moves: Readonly<Record<string, Handler>> = {
+/** Keys that work anywhere on the page, unless the focused control handles them itself. */
+const playbackKeys: Readonly<Record<string, Handler>> = {
   ' ': (player) => player.toggle(),
   ArrowLeft: (player) => player.stepEvent(-1),
   ArrowRight: (player) => player.stepEvent(1),
   'Shift+ArrowLeft': (player) => stepSignificant(player, -1),
   'Shift+ArrowRight': (player) => stepSignificant(player, 1),
-  PageUp: (_, turn) => turn(-1),
-  PageDown: (_, turn) => turn(1),
+  PageUp: (_, navigate) => navigate(-1),
+  PageDown: (_, navigate) => navigate(1),
   Home: (player) => player.seekToStart(),
   End: (player) => player.seekToEnd(),
 }
 
-/** Only while the stage, what stands around it, or nothing has the focus; and they can be switched off (WCAG 2.1.4). */
-const letters: Readonly<Record<string, Handler>> = {
+/** Single-key shortcuts. Active only if the stage area or nothing has focus, and can be disabled (WCAG 2.1.4). */
+const letterShortcuts: Readonly<Record<string, Handler>> = {
   '.': (player) => player.toggle(),
   h: () => toggleTimeView('calls'),
   x: toggleCompare,
   t: () => toggleTimeView('messages'),
   g: () => toggleTimeView('charts'),
   j: toggleLogs,
-  i: () => useUi.setState(({ isInspectorOpen: hasDetails }) => ({ isInspectorOpen: !hasDetails })),
+  i: () => useUi.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
   '?': () => useUi.getState().openDrawer('help'),
   e: () => useUi.getState().openDrawer('qr'),
   u: (player) => player.undo(),
@@ -51,13 +51,13 @@ const letters: Readonly<Record<string, Handler>> = {
   r: () => useUi.getState().openDrawer('runs'),
   m: (player) => player.step(1, 'message'),
   'Shift+m': (player) => player.step(-1, 'message'),
-  n: (player) => stepOfNode(player, 1),
-  'Shift+n': (player) => stepOfNode(player, -1),
+  n: (player) => stepNodeEvent(player, 1),
+  'Shift+n': (player) => stepNodeEvent(player, -1),
   v: (player) => runUntil(player, 'broken'),
   l: (player) => runUntil(player, 'leader'),
   q: (player) => runUntil(player, 'quiet'),
-  '[': (player) => loop(player, 'from'),
-  ']': (player) => loop(player, 'to'),
+  '[': (player) => setLoopPoint(player, 'from'),
+  ']': (player) => setLoopPoint(player, 'to'),
   '\\': (player) => {
     if (!player.getState().loop) return
     player.loop(null)
@@ -67,57 +67,57 @@ const letters: Readonly<Record<string, Handler>> = {
   ...Object.fromEntries(
     faultTools.map((tool) => [toolShortcuts[tool], (player: Player) => activateTool(player, tool)]),
   ),
-  w: write,
+  w: writeToNode,
 }
 
-/** With Ctrl or ⌘, everywhere but where a text is written, which has an undo of its own. */
-const chords: Readonly<Record<string, Handler>> = {
+/** Ctrl or ⌘ shortcuts. Inactive in text fields, which have their own undo. */
+const modifierShortcuts: Readonly<Record<string, Handler>> = {
   z: (player) => player.undo(),
   'Shift+z': (player) => player.redo(),
 }
 
-export const listenToKeys = (player: Player, turn: Turn): (() => void) =>
+export const installKeyBindings = (player: Player, navigate: Navigate): (() => void) =>
   listenForShortcuts((event, focused) => {
-    const handler = event.ctrlKey || event.metaKey ? chordOf(event, focused) : handlerOf(event, focused)
-    return handler && (() => handler(player, turn))
+    const handler = event.ctrlKey || event.metaKey ? findModifierHandler(event, focused) : findHandler(event, focused)
+    return handler && (() => handler(player, navigate))
   })
 
-/** As the tables above call it. Which of the other signs take Shift is up to the keyboard. */
-function nameOf({ key, shiftKey }: KeyboardEvent): string {
+/** Returns the name under which a key is bound, such as `Shift+m`. Ignores Shift for symbols (layout-dependent). */
+function getKeyName({ key, shiftKey }: KeyboardEvent): string {
   if (key.startsWith('Arrow')) return shiftKey ? `Shift+${key}` : key
   if (!/^[a-z]$/i.test(key)) return key
   return shiftKey ? `Shift+${key.toLowerCase()}` : key.toLowerCase()
 }
 
-const chordOf = (event: KeyboardEvent, focused: Element): Handler | undefined =>
-  isTextField(focused) ? undefined : chords[nameOf(event)]
+const findModifierHandler = (event: KeyboardEvent, focused: Element): Handler | undefined =>
+  isTextField(focused) ? undefined : modifierShortcuts[getKeyName(event)]
 
-function handlerOf(event: KeyboardEvent, focused: Element): Handler | undefined {
-  const name = nameOf(event)
-  const { tool, toolTargets: reach, theme, setTheme } = useUi.getState()
-  // Digits belong to the tool in the hand, then to the question, then to the stops.
-  const target = tool && reach[Number(name) - 1]
-  if (target) return (player) => void applyActiveTool(player, target, middleOfFocus())
+function findHandler(event: KeyboardEvent, focused: Element): Handler | undefined {
+  const name = getKeyName(event)
+  const { tool, toolTargets, theme, setTheme } = useUi.getState()
+  // A digit selects a tool target if a tool is active, otherwise a quiz answer, otherwise a stop.
+  const target = tool && toolTargets[Number(name) - 1]
+  if (target) return (player) => void applyActiveTool(player, target, getFocusCenter())
   if (tool && /^\d$/.test(name)) return undefined
   const answer = /^[1-9]$/.test(name) && document.querySelectorAll<HTMLElement>('.answer')[Number(name) - 1]
   if (answer && !isTextField(focused)) return () => answer.click()
   if (tool && name === 'Escape') return deactivateTool
-  // As in any slide program.
-  if (theme === 'projector' && name === 'Escape' && isOnStage(focused)) return () => setTheme('system')
-  const move = moves[name]
-  if (move && !controlHandlesKey(focused, event.key)) return move
-  return isOnStage(focused) && useUi.getState().letterKeys ? letters[name] : undefined
+  // Escape ends the presentation, as in slide software.
+  if (theme === 'projector' && name === 'Escape' && isInStageArea(focused)) return () => setTheme('system')
+  const playbackHandler = playbackKeys[name]
+  if (playbackHandler && !controlHandlesKey(focused, event.key)) return playbackHandler
+  return isInStageArea(focused) && useUi.getState().letterKeys ? letterShortcuts[name] : undefined
 }
 
-/** Wherever a menu that is closed gives the focus back to, and where it is left by a click. */
-const keyed =
+/** Regions where letter shortcuts work: everywhere that focus may land after a click or after a menu closes. */
+const STAGE_AREA_SELECTOR =
   '.page-header, .page-stage, .page-tools, .page-caption, .page-moment, .page-timeline, .page-step, .page-verdict, .hall-menu, .wall button'
 
-const isOnStage = (focused: Element) => focused === document.body || focused.closest(keyed) !== null
+const isInStageArea = (focused: Element) => focused === document.body || focused.closest(STAGE_AREA_SELECTOR) !== null
 
-/** To the node in question, as in its menu: at once, or by its form. */
-function write(player: Player): void {
-  const target = nodeInQuestion(player)
+/** Sends a write to the target node, or opens the write form if it needs input. */
+function writeToNode(player: Player): void {
+  const target = getTargetNode(player)
   if (!target) return
   const { plan } = player.run()
   const action = getMenuActions(target, player.world(), plan).find(({ id }) => id === 'op-write')
@@ -126,30 +126,30 @@ function write(player: Player): void {
     intervene(player, action.intervention)
     return
   }
-  useUi.getState().openMenu(target, middleOfFocus(), action.id)
+  useUi.getState().openMenu(target, getFocusCenter(), action.id)
 }
 
-function middleOfFocus(): { readonly x: number; readonly y: number } {
+function getFocusCenter(): { readonly x: number; readonly y: number } {
   const { left, top, width, height } = (document.activeElement ?? document.body).getBoundingClientRect()
   return { x: left + width / 2, y: top + height / 2 }
 }
 
-function loop(player: Player, edge: LoopEdge): void {
+function setLoopPoint(player: Player, edge: LoopEdge): void {
   setLoopEdge(player, edge)
-  if (player.getState().loop) useUi.getState().showToast({ text: strings.loops({ stretch: formatLoop(player) }) })
+  if (player.getState().loop) useUi.getState().showToast({ text: strings.loopSet({ stretch: formatLoop(player) }) })
 }
 
-/** To what happens next, or happened last, to the focused or selected node. */
-function stepOfNode(player: Player, by: 1 | -1): void {
+/** Steps to the next or previous event of the focused or selected node. */
+function stepNodeEvent(player: Player, direction: 1 | -1): void {
   const node = getFocusedOrSelectedNode()
-  if (node) player.step(by, { node: node.id })
+  if (node) player.step(direction, { node: node.id })
   else useUi.getState().showToast({ text: strings.selectNode() })
 }
 
-/** Where none is chosen, the first. */
-function nodeInQuestion(player: Player): Node | undefined {
+/** Returns the focused or selected node, or else the first node. */
+function getTargetNode(player: Player): NodeTarget | undefined {
   const first = player.run().plan.nodes[0]
   return getFocusedOrSelectedNode() ?? (first && { kind: 'node', id: first.id })
 }
 
-type Node = Extract<StageTarget, { kind: 'node' }>
+type NodeTarget = Extract<StageTarget, { kind: 'node' }>
