@@ -5,7 +5,7 @@ import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { layOutStatechart } from '../../view-model/scene/statechart/layout.ts'
-import { ChartPicture } from '../statechart/ChartPicture.tsx'
+import { StatechartDiagram } from '../statechart/StatechartDiagram.tsx'
 import { type CallSelection, CallRows } from './LinearizabilityEvidence.tsx'
 import type { DisplayedHistory } from './store.ts'
 import { strings } from './strings.ts'
@@ -112,5 +112,5 @@ function CycleDiagram({ cycle }: { cycle: readonly TxnDependency[] }) {
       }),
     [cycle],
   )
-  return cycle.length <= MAX_CYCLE_NODES && <ChartPicture label={strings.cycle()} drawing={layout} />
+  return cycle.length <= MAX_CYCLE_NODES && <StatechartDiagram label={strings.cycle()} layout={layout} />
 }

@@ -9,7 +9,7 @@ import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { getNodeBeliefs } from './beliefs.ts'
 import { getNodeSummary, type NodeSummary, describeNodeContents, type StateRow } from './node-summary.ts'
-import { NodeChart, NodeTimers } from '../../statechart/NodeChart.tsx'
+import { NodeStatechart, NodeTimers } from '../../statechart/NodeStatechart.tsx'
 import { strings } from './strings.ts'
 import { buildNodeModels } from '../../../view-model/scene/node-model.ts'
 
@@ -83,7 +83,7 @@ function SelectedNode({ summary }: { summary: NodeSummary }) {
         </Section>
       ) : (
         <Section title={strings.statechart()}>
-          <NodeChart node={id} />
+          <NodeStatechart node={id} />
         </Section>
       )}
       <FaultButtons node={id} name={name} />

@@ -1,0 +1,178 @@
+import { useMemo } from 'react'
+import { layOutStatechart } from '../../view-model/scene/statechart/layout.ts'
+import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
+import { getStatechartStatus, type StatechartStatus, type EventSummary, type RunningTimer } from './node-status.ts'
+import { StatechartDiagram } from './StatechartDiagram.tsx'
+import { strings } from './strings.ts'
+import { strings as modelStrings } from '../../view-model/scene/statechart/strings.ts'
+import { joinWithCommas } from '../../view-model/scene/display-names.ts'
+import { exitsState } from '../../view-model/scene/statechart/handled-events.ts'
+import {
+  buildStatechartModel,
+  formatTransitionTrigger,
+  type StatechartModel,
+  type StatechartTransition,
+} from '../../view-model/scene/statechart/statechart-model.ts'
+
+export function NodeStatechart({ node }: { node: string }) {
+  const status = usePlayerSelector((player) => getStatechartStatus(player, node))
+  const { roles } = usePlayer().run().plan.protocol
+  const machine = status && roles[status.role]?.machine
+  const chart = useMemo(() => machine && buildStatechartModel(machine), [machine])
+  const layout = useMemo(() => chart && layOutStatechart(chart), [chart])
+  if (!status || !chart || !layout) return null
+  const { up, change, last } = status
+  const taken = up === 'down' ? [] : [...(change?.transitions ?? []), ...(last?.transitions ?? [])]
+  return (
+    <>
+      <CurrentState status={status} chart={chart} />
+      <StatechartDiagram
+        {...status}
+        label={strings.diagramLabel({ node: status.name })}
+        layout={layout}
+        taken={taken}
+      />
+      <Timers timers={status.timers} paused={status.up === 'paused'} />
+      <TransitionList status={status} chart={chart} taken={taken} />
+    </>
+  )
+}
+
+export function NodeTimers({ node }: { node: string }) {
+  const status = usePlayerSelector((player) => getStatechartStatus(player, node))
+  return status && <Timers timers={status.timers} paused={status.up === 'paused'} />
+}
+
+function CurrentState({ status, chart }: { status: StatechartStatus; chart: StatechartModel }) {
+  const { up, last, change } = status
+  const lastChangedState = last !== undefined && last.at === change?.at && last.event === change.event
+  return (
+    <div className="statechart-present text-14">
+      <p>
+        <BoldMarkup text={describeState(status, chart)} />
+      </p>
+      {up !== 'down' && last && !lastChangedState && <p className="text-muted">{describeLastEvent(last)}</p>}
+      {up !== 'down' && last && <Guards guards={last.guards} />}
+    </div>
+  )
+}
+
+function describeState({ name: node, up, activeStates, change }: StatechartStatus, chart: StatechartModel): string {
+  const state = formatStatePath(chart, activeStates)
+  if (up === 'down') return strings.isDown({ node, state })
+  if (!change) return up === 'paused' ? strings.isInPaused({ node, state }) : strings.isIn({ node, state })
+  const values = { node, state, time: change.at, event: change.event }
+  return up === 'paused' ? strings.isInSincePaused(values) : strings.isInSince(values)
+}
+
+function describeLastEvent({ at: time, event, transitions }: EventSummary): string {
+  return transitions.length > 0 ? strings.eventHandled({ time, event }) : strings.eventIgnored({ time, event })
+}
+
+function Guards({ guards }: Pick<EventSummary, 'guards'>) {
+  if (guards.length === 0) return null
+  return (
+    <ul aria-label={strings.guardsAtEvent()} className="mt-1 flex flex-wrap gap-x-4">
+      <li className="text-muted">{strings.guards()}</li>
+      {guards.map(({ guard, passed }) => (
+        <li key={`${guard} ${passed}`} className={passed ? 'font-semibold' : 'text-muted'}>
+          <span aria-hidden="true">{passed ? '✓ ' : '✗ '}</span>
+          {passed ? strings.guardPassed({ guard }) : strings.guardFailed({ guard })}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+function Timers({ timers, paused }: { timers: readonly RunningTimer[]; paused: boolean }) {
+  if (timers.length === 0) return null
+  return (
+    <ul aria-label={strings.runningTimers()} className="statechart-timers my-3 text-14">
+      {timers.map(({ name, remaining, percentLeft }) => (
+        <li key={name} className="statechart-timer">
+          <span>{name}</span>
+          <span className="statechart-timer-bar" aria-hidden="true" data-paused={paused}>
+            <span style={{ transform: `scaleX(${percentLeft / 100})` }} />
+          </span>
+          <span className="statechart-timer-left font-mono">{remaining}</span>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+interface TransitionListProps {
+  readonly status: StatechartStatus
+  readonly chart: StatechartModel
+  readonly taken: readonly number[]
+}
+
+/** A text alternative to the diagram: every state with its outgoing transitions. */
+function TransitionList({ status, chart, taken }: TransitionListProps) {
+  const active = status.up === 'down' ? [] : status.activeStates
+  const anywhere = { id: null, name: modelStrings.anyState(), parent: null }
+  const rows = [...chart.states, anywhere].map((state) => ({
+    ...state,
+    outgoing: chart.transitions.filter(({ from }) => from === state.id),
+  }))
+  return (
+    <details className="statechart-list text-14">
+      <summary className="min-h-11 cursor-pointer content-center font-semibold">{strings.all()}</summary>
+      <dl>
+        {rows
+          .filter(({ id, outgoing }) => id !== null || outgoing.length > 0)
+          .map(({ id, name, parent, outgoing }) => (
+            <div key={id} className="border-t border-line py-2">
+              <dt className="font-semibold">
+                {name}
+                {id !== null && active.includes(id) && <span className="statechart-now"> {strings.now()}</span>}
+                {parent !== null && (
+                  <span className="font-normal text-muted">
+                    {' '}
+                    {strings.inState({ state: getStateName(chart, parent) })}
+                  </span>
+                )}
+              </dt>
+              {outgoing.length === 0 && <dd className="text-muted">{strings.noTransitions()}</dd>}
+              {outgoing.map((transition) => {
+                const isJustTaken = taken.includes(transition.id)
+                const text = describeTransition(chart, transition)
+                return (
+                  <dd key={transition.id} className={isJustTaken ? 'font-semibold' : 'text-muted'}>
+                    {isJustTaken ? strings.justTaken({ transition: text }) : text}
+                  </dd>
+                )
+              })}
+            </div>
+          ))}
+      </dl>
+    </details>
+  )
+}
+
+/** Renders the parts of `text` between asterisks in bold. */
+function BoldMarkup({ text }: { text: string }) {
+  return text.split('*').map((part, i) =>
+    i % 2 === 1 ? (
+      // oxlint-disable-next-line react/no-array-index-key -- the parts of a sentence have no stable key
+      <strong key={i}>{part}</strong>
+    ) : (
+      part
+    ),
+  )
+}
+
+/** Formats nested states, outermost first: `candidate, dry run`. */
+const formatStatePath = (chart: StatechartModel, stateIds: readonly string[]): string =>
+  joinWithCommas(stateIds.toReversed().map((id) => getStateName(chart, id)))
+
+const getStateName = (chart: StatechartModel, id: string): string =>
+  chart.states.find((state) => state.id === id)?.name ?? id
+
+/** Formats a transition as `detect timeout [is automatic]: to dry run`. */
+function describeTransition(chart: StatechartModel, transition: StatechartTransition): string {
+  const { from, to, edge } = transition
+  const what = formatTransitionTrigger(transition)
+  if (to === null || !exitsState(edge)) return strings.internalTransition({ what })
+  return to === from ? strings.selfTransition({ what }) : strings.transitionTo({ what, state: getStateName(chart, to) })
+}

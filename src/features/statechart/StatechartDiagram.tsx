@@ -1,0 +1,181 @@
+import { memo, type CSSProperties } from 'react'
+import {
+  getArrowLabelLines,
+  getTransitionLabel,
+  wrapWords,
+  type TransitionArrow,
+} from '../../view-model/scene/statechart/transition-arrows.ts'
+import { toRoundedSvgPath, type ChartPoint } from '../../view-model/scene/statechart/geometry.ts'
+import {
+  statechartSizes,
+  type PlacedArrow,
+  type PlacedState,
+  type StatechartLayout,
+} from '../../view-model/scene/statechart/layout.ts'
+import { strings as modelStrings } from '../../view-model/scene/statechart/strings.ts'
+import type { StatechartStatus } from './node-status.ts'
+import './statechart.css'
+import { strings } from './strings.ts'
+
+interface StatechartDiagramProps extends Partial<Pick<StatechartStatus, 'kind' | 'up' | 'activeStates'>> {
+  readonly label: string
+  readonly layout: StatechartLayout
+  /** Ids of the most recently taken transitions, which are highlighted. */
+  readonly taken?: readonly number[]
+}
+
+export function StatechartDiagram(props: StatechartDiagramProps) {
+  const { label, layout, kind, up, activeStates = [], taken = [] } = props
+  const { width, height } = layout
+  const arrows = layout.arrows.map((placed) => ({ placed, takenId: findLastTaken([placed.arrow], taken) }))
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
+    <section aria-label={label} dir="ltr" tabIndex={0} className="statechart-pane">
+      <svg
+        role="img"
+        aria-label={label}
+        viewBox={`0 0 ${width} ${height}`}
+        style={{ '--chart-width': width } as CSSProperties}
+        className="statechart"
+        data-kind={kind}
+      >
+        <PseudoStates layout={layout} />
+        {layout.states.map((placed) => (
+          <State
+            key={placed.state.id}
+            placed={placed}
+            status={activeStates.includes(placed.state.id) ? up : undefined}
+            innermost={activeStates[0] === placed.state.id}
+            taken={findLastTaken(placed.selfArrows, taken)}
+          />
+        ))}
+        {arrows.map(({ placed, takenId }) => (
+          <ArrowLine key={placed.arrow.id} placed={placed} taken={takenId} />
+        ))}
+        {/* Draw labels last, so that no line covers them. */}
+        {arrows.map(({ placed, takenId }) => (
+          <ArrowLabel key={placed.arrow.id} placed={placed} taken={takenId} maxChars={layout.maxChars} />
+        ))}
+      </svg>
+    </section>
+  )
+}
+
+const findLastTaken = (arrows: readonly TransitionArrow[], taken: readonly number[]): number | undefined =>
+  taken.findLast((id) => arrows.some(({ transitions }) => transitions.some((transition) => transition.id === id)))
+
+const PseudoStates = memo(function PseudoStates({ layout: { initialDots, anyStates } }: { layout: StatechartLayout }) {
+  return (
+    <>
+      {initialDots.map(({ id, x, y, points }) => (
+        <g key={id} className="statechart-begin">
+          <circle cx={x} cy={y} r={statechartSizes.dot / 2} />
+          <path className="statechart-line" d={toRoundedSvgPath(points)} />
+          <path className="statechart-head" d={arrowheadPath(points)} />
+        </g>
+      ))}
+      {anyStates.map(({ id, x, y, width, height }) => (
+        <g key={id} className="statechart-anywhere">
+          <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={height / 2} />
+          <text x={x} y={y + 4}>
+            {modelStrings.anyState()}
+          </text>
+        </g>
+      ))}
+    </>
+  )
+})
+
+interface StateProps {
+  readonly placed: PlacedState
+  readonly status: StatechartStatus['up'] | undefined
+  readonly innermost: boolean
+  readonly taken: number | undefined
+}
+
+const statusLabels = { up: strings.now, paused: strings.nowPaused, down: strings.whenStarted } as const
+
+const State = memo(function State({ placed, status, innermost, taken }: StateProps) {
+  const { state, selfArrows, x, y, width, height } = placed
+  const left = x - width / 2
+  const top = y - height / 2
+  const isOuter = state.children.length > 0
+  return (
+    <g className="statechart-state" data-being={status} data-innermost={innermost} data-outer={isOuter}>
+      <rect x={left} y={top} width={width} height={height} rx={10} />
+      {status && innermost && (
+        <rect className="statechart-inner" x={left + 4} y={top + 4} width={width - 8} height={height - 8} rx={7} />
+      )}
+      <text className="statechart-name" x={x} y={top + (status && innermost ? 20 : isOuter ? 20 : 28)}>
+        {state.name}
+      </text>
+      {status && innermost && (
+        <text className="statechart-now" x={x} y={top + 36}>
+          {statusLabels[status]()}
+        </text>
+      )}
+      {selfArrows.flatMap(({ transitions }) =>
+        transitions.map((transition, i) => (
+          <text
+            key={transition.id}
+            className="statechart-words"
+            data-taken={transition.id === taken}
+            x={x}
+            y={
+              top +
+              (isOuter ? statechartSizes.titleHeight : statechartSizes.stateHeight) +
+              i * statechartSizes.lineHeight +
+              6
+            }
+          >
+            ↻ {getTransitionLabel(transition)}
+          </text>
+        )),
+      )}
+    </g>
+  )
+})
+
+interface ArrowProps {
+  readonly placed: PlacedArrow
+  readonly taken: number | undefined
+}
+
+const ArrowLine = memo(function ArrowLine({ placed: { points }, taken }: ArrowProps) {
+  return (
+    <g className="statechart-arrow" data-taken={taken !== undefined}>
+      <path className="statechart-line" d={toRoundedSvgPath(points)} />
+      <path className="statechart-head" d={arrowheadPath(points)} />
+    </g>
+  )
+})
+
+type ArrowLabelProps = ArrowProps & { readonly maxChars: number }
+
+const ArrowLabel = memo(function ArrowLabel({ placed, taken, maxChars }: ArrowLabelProps) {
+  const { arrow, label } = placed
+  const transition = arrow.transitions.find(({ id }) => id === taken)
+  const lines = transition ? wrapWords(getTransitionLabel(transition), maxChars) : getArrowLabelLines(arrow, maxChars)
+  const top = label.y - (lines.length * statechartSizes.lineHeight) / 2 + 11
+  return (
+    <text className="statechart-words statechart-along" data-taken={transition !== undefined}>
+      {lines.map((line, i) => (
+        <tspan key={line} x={label.x} y={top + i * statechartSizes.lineHeight}>
+          {line}
+        </tspan>
+      ))}
+    </text>
+  )
+})
+
+const HEAD_PX = 8
+
+function arrowheadPath(points: readonly ChartPoint[]): string {
+  const tip = points.at(-1)
+  const previous = points.at(-2)
+  if (!tip || !previous) return ''
+  const length = Math.hypot(tip.x - previous.x, tip.y - previous.y) || 1
+  const delta = { x: ((tip.x - previous.x) / length) * HEAD_PX, y: ((tip.y - previous.y) / length) * HEAD_PX }
+  const corner = (side: number) => `${tip.x - delta.x - (side * delta.y) / 2} ${tip.y - delta.y + (side * delta.x) / 2}`
+  return `M${tip.x} ${tip.y}L${corner(1)}L${corner(-1)}Z`
+}
