@@ -3,7 +3,7 @@ import { formatTime } from '../../view-model/scene/display-names.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { addStopHere, retellOrSay } from '../stop-editor/store.ts'
+import { addStopHere, applyAnnotationsOrToast } from '../stop-editor/store.ts'
 import { StopList } from '../stop-editor/StopList.tsx'
 import { strings } from '../stop-editor/strings.ts'
 import { useMemo } from 'react'
@@ -22,7 +22,8 @@ import { openSpeakerWindow } from './shortcuts.ts'
 export function DemoPanel() {
   const player = usePlayer()
   usePlayerState()
-  const rename = (title: string) => title !== '' && retellOrSay(player, { title }, strings.renamed({ title }))
+  const rename = (title: string) =>
+    title !== '' && applyAnnotationsOrToast(player, { title }, strings.renamed({ title }))
   return (
     <>
       <div className="mb-6">
@@ -58,7 +59,7 @@ function ShareDemo() {
   const bytes = result && 'link' in result ? utf8ByteLength(toShareUrl(result.link)) : 0
   const tooLong = run.plan.scenario.stops?.length ? strings.tooLongWithStops : strings.tooLongForCode
   return (
-    <Section title={strings.give()}>
+    <Section title={strings.exportTitle()}>
       <p className="mb-2 text-14 text-muted">{strings.opensAtBeginning()}</p>
       {result && 'link' in result && <LinkBox link={result.link} title={translate(run.plan.scenario.title)} />}
       {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
@@ -77,9 +78,9 @@ function ShareDemo() {
           {strings.saveFile()}
         </Button>
         <Button variant="filled" className="mt-2" onClick={() => startDemo(workspace)}>
-          {strings.giveIt()}
+          {strings.present()}
         </Button>
-        <p className="text-14 text-muted">{strings.aboutGiving()}</p>
+        <p className="text-14 text-muted">{strings.presentHint()}</p>
       </div>
     </Section>
   )

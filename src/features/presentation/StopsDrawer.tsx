@@ -1,5 +1,5 @@
 import { locateAllStops } from '../../runtime/player/sync.ts'
-import { prepare } from '../stop-editor/store.ts'
+import { showStopEditor } from '../stop-editor/store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DrawerPanel } from '../../ui/components/DrawerPanel.tsx'
 import { Section } from '../../ui/components/Section.tsx'
@@ -24,7 +24,7 @@ export function StopsDrawer() {
         </p>
         <StopButtons onNavigate={close} />
         <p className="mt-5 mb-3 text-14">{strings.aboutPreparing()}</p>
-        <Button variant="outline" onClick={prepare}>
+        <Button variant="outline" onClick={showStopEditor}>
           {strings.prepare()}
         </Button>
       </Section>

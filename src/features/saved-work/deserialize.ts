@@ -27,7 +27,7 @@ import {
 } from './workspace-file.ts'
 import { markSaved } from './unsaved-changes.ts'
 import { strings } from './strings.ts'
-import { goOnWriting } from '../stop-editor/store.ts'
+import { restoreStopDrafts } from '../stop-editor/store.ts'
 import { parseAutosaveRecords, type NamedRecord, type AutosaveRecord } from './records.ts'
 import { workspaceDb } from './database.ts'
 import { defaultBudget, extendedBudget } from '../../core/engine/budget.ts'
@@ -174,7 +174,7 @@ export async function openAutosave(slot: AutosaveRecord): Promise<Workspace> {
   const workspace = await restoreWorkspace(parseWorkspaceFile(json, name), name, true)
   if (isUnsaved) markSaved(workspace, [])
   else markSaved(workspace)
-  goOnWriting(workspace.player, drafts)
+  restoreStopDrafts(workspace.player, drafts)
   return { ...workspace, hasCustomText, saved: { slot: id, ...(named && { named }) } }
 }
 

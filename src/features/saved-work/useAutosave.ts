@@ -8,7 +8,7 @@ import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
 import { getOrphanedAutosaves, getActiveSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
 import { strings } from './strings.ts'
 import { workspaceDb } from './database.ts'
-import { isWriting, writtenIn } from '../stop-editor/store.ts'
+import { hasStopDrafts, getStopDrafts } from '../stop-editor/store.ts'
 import { getWorkspaceTitle } from '../../ui/state/workspace-helpers.ts'
 import { computeRunChecksum } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -115,7 +115,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
   void slotPromise.then((id) => (slot = id))
   useSavedWork.setState({ currentSave: named })
 
-  const shouldSave = () => hasUserChanges(workspace) || hasPredictions(workspace) || isWriting(player)
+  const shouldSave = () => hasUserChanges(workspace) || hasPredictions(workspace) || hasStopDrafts(player)
   async function write(id: string): Promise<AutosaveRecord | undefined> {
     if (!shouldSave()) {
       if (isWritten) await workspaceDb.update('slots', id, () => undefined)
@@ -129,9 +129,9 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
       title: getWorkspaceTitle(workspace),
       runs: player.getState().runs.length,
       savedAt: Date.now(),
-      isUnsaved: hasUnsavedChanges(workspace) || isWriting(player),
+      isUnsaved: hasUnsavedChanges(workspace) || hasStopDrafts(player),
       isOffered: false,
-      drafts: [...writtenIn(player)],
+      drafts: [...getStopDrafts(player)],
       hasSentWords: workspace.hasCustomText ?? false,
       ...(named && { named }),
       work: withSavedAnswers(file, workspace),

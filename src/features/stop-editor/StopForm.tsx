@@ -4,62 +4,69 @@ import { Button } from '../../ui/components/Button.tsx'
 import { useReturnFocus } from '../../ui/hooks/useReturnFocus.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
-import { answerCall, drop, useCalled, write, retell } from './store.ts'
-import { problemsOf, refusedField, stopOf, type Draft, type Problems, answerFields } from './draft.ts'
+import { clearFocusRequest, removeStopDraft, useRequestedFocus, setStopDraft, applyAnnotations } from './store.ts'
+import {
+  validateStopDraft,
+  toStopFormErrors,
+  draftToStop,
+  type StopDraft,
+  type StopFormErrors,
+  countAnswerFields,
+} from './draft.ts'
 import { TextArea, textFieldClass, FieldError } from '../../ui/components/TextArea.tsx'
-import { type Listed, isSamePlace } from './stops.ts'
+import { type ListedStop, isSameStopTime } from './stops.ts'
 import { strings } from './strings.ts'
 import { getRunLetter } from '../../runtime/player/undo-history.ts'
 
 interface StopFormProps {
-  readonly draft: Draft
-  /** The stop that it changes; left out: it becomes another one. */
-  readonly listed?: Listed
+  readonly draft: StopDraft
+  /** The stop being edited. Omitted for a new stop. */
+  readonly listed?: ListedStop
   readonly title: string
-  /** What is told once it is one of the run's stops. */
-  readonly done: string
+  /** The toast to show after saving. */
+  readonly savedMessage: string
 }
 
-/** All that a stop says and asks. What is written is kept at once, and becomes a stop of the run when it is saved. */
-export function StopForm({ draft, listed, title, done }: StopFormProps) {
+/** Edits a stop's text, question and note. Changes go to the draft immediately and to the run on save. */
+export function StopForm({ draft, listed, title, savedMessage }: StopFormProps) {
   const player = usePlayer()
   const form = useRef<HTMLFormElement>(null)
-  const said = useRef<HTMLTextAreaElement>(null)
-  const asked = useRef<HTMLTextAreaElement>(null)
-  const called = useCalled(draft)
-  const [isChecked, setChecked] = useState(false)
-  const [refused, setRefused] = useState<Problems>({})
+  const sayField = useRef<HTMLTextAreaElement>(null)
+  const askField = useRef<HTMLTextAreaElement>(null)
+  const requestedFocus = useRequestedFocus(draft)
+  const [isSubmitted, setSubmitted] = useState(false)
+  const [saveErrors, setSaveErrors] = useState<StopFormErrors>({})
   useReturnFocus()
   useEffect(() => {
-    if (!called) return
-    const field = called === 'ask' ? asked : said
+    if (!requestedFocus) return
+    const field = requestedFocus === 'ask' ? askField : sayField
     field.current?.focus()
-    // Its answers are below it.
-    if (called === 'ask') field.current?.scrollIntoView({ block: 'center' })
-    answerCall()
-  }, [called])
+    // Centre the question so that the answer fields below it are visible.
+    if (requestedFocus === 'ask') field.current?.scrollIntoView({ block: 'center' })
+    clearFocusRequest()
+  }, [requestedFocus])
 
-  const problems: Problems = isChecked ? { ...problemsOf(draft), ...refused } : {}
-  const change = (part: Partial<Draft>) => {
-    setRefused({})
-    write(player, { ...draft, ...part })
+  const errors: StopFormErrors = isSubmitted ? { ...validateStopDraft(draft), ...saveErrors } : {}
+  const change = (patch: Partial<StopDraft>) => {
+    setSaveErrors({})
+    setStopDraft(player, { ...draft, ...patch })
   }
   const save = () => {
-    setChecked(true)
-    if (Object.keys(problemsOf(draft)).length === 0) {
+    setSubmitted(true)
+    if (Object.keys(validateStopDraft(draft)).length === 0) {
       const stops = getStopsForExport(player.run().timeline)
-      const stop = stopOf(draft)
-      const told = listed ? stops.with(listed.index, stop) : [...stops, stop]
-      const refusal = retell(player, { stops: told }, done)
-      if (!refusal) return drop(player, draft)
-      setRefused(refusedField(refusal))
+      const stop = draftToStop(draft)
+      const nextStops = listed ? stops.with(listed.index, stop) : [...stops, stop]
+      const saveError = applyAnnotations(player, { stops: nextStops }, savedMessage)
+      if (!saveError) return removeStopDraft(player, draft)
+      setSaveErrors(toStopFormErrors(saveError))
     }
-    // Once it is marked.
+    // Wait for the render that marks the invalid fields.
     requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus())
   }
   const discard = () => {
-    drop(player, draft)
-    useUi.getState().showToast({ text: strings.discarded(), undo: () => write(player, draft, 'say') })
+    removeStopDraft(player, draft)
+    useUi.getState().showToast({ text: strings.discarded(), undo: () => setStopDraft(player, draft, 'say') })
   }
   return (
     <form
@@ -72,29 +79,29 @@ export function StopForm({ draft, listed, title, done }: StopFormProps) {
         save()
       }}
     >
-      {draft.places.length > 1 && <When draft={draft} onChange={change} />}
+      {draft.places.length > 1 && <AnchorPicker draft={draft} onChange={change} />}
       <TextArea
-        inputRef={said}
+        inputRef={sayField}
         label={strings.say()}
-        error={problems.say}
+        error={errors.say}
         value={draft.say}
         onChange={(say) => change({ say })}
       />
       <TextArea
-        inputRef={asked}
+        inputRef={askField}
         label={strings.ask()}
         hint={draft.ask === '' ? strings.askHint() : undefined}
-        error={problems.ask}
+        error={errors.ask}
         value={draft.ask}
         onChange={(ask) => change({ ask })}
       />
       {draft.ask.trim() !== '' && (
         <>
-          <Answers draft={draft} problem={problems.answers} onChange={change} />
+          <AnswerFields draft={draft} error={errors.answers} onChange={change} />
           <TextArea
             label={strings.because()}
             hint={strings.becauseHint()}
-            error={problems.because}
+            error={errors.because}
             value={draft.because}
             onChange={(because) => change({ because })}
           />
@@ -103,7 +110,7 @@ export function StopForm({ draft, listed, title, done }: StopFormProps) {
       <TextArea
         label={strings.note()}
         hint={strings.noteHint()}
-        error={problems.note}
+        error={errors.note}
         value={draft.note}
         onChange={(note) => change({ note })}
       />
@@ -117,13 +124,13 @@ export function StopForm({ draft, listed, title, done }: StopFormProps) {
   )
 }
 
-interface WhenProps {
-  readonly draft: Draft
-  readonly onChange: (change: Pick<Draft, 'when'>) => void
+interface AnchorPickerProps {
+  readonly draft: StopDraft
+  readonly onChange: (change: Pick<StopDraft, 'when'>) => void
 }
 
-/** At a time, or with an event wherever that comes. */
-function When({ draft, onChange }: WhenProps) {
+/** Lets the user anchor the stop to a fixed time or to an event. */
+function AnchorPicker({ draft, onChange }: AnchorPickerProps) {
   const id = useId()
   return (
     <fieldset>
@@ -134,7 +141,7 @@ function When({ draft, onChange }: WhenProps) {
             type="radio"
             name={id}
             className="size-5 shrink-0"
-            checked={isSamePlace(when, draft.when)}
+            checked={isSameStopTime(when, draft.when)}
             onChange={() => onChange({ when })}
           />
           {event === undefined ? strings.atTime({ time }) : strings.after({ event })}
@@ -145,47 +152,47 @@ function When({ draft, onChange }: WhenProps) {
   )
 }
 
-interface AnswersProps {
-  readonly draft: Draft
-  readonly problem: string | undefined
-  readonly onChange: (change: Pick<Draft, 'answers'> | Pick<Draft, 'right'>) => void
+interface AnswerFieldsProps {
+  readonly draft: StopDraft
+  readonly error: string | undefined
+  readonly onChange: (change: Pick<StopDraft, 'answers'> | Pick<StopDraft, 'right'>) => void
 }
 
-/** Two to four, one of them marked as right. */
-function Answers({ draft, problem, onChange }: AnswersProps) {
+/** Renders two to four answer inputs, with radio buttons to mark the correct one. */
+function AnswerFields({ draft, error, onChange }: AnswerFieldsProps) {
   const id = useId()
-  const fields = Array.from({ length: answerFields(draft) }, (_, place) => draft.answers[place] ?? '')
+  const fields = Array.from({ length: countAnswerFields(draft) }, (_, index) => draft.answers[index] ?? '')
   return (
-    <fieldset aria-describedby={problem === undefined ? undefined : `${id}-problem`} className="flex flex-col gap-2">
+    <fieldset aria-describedby={error === undefined ? undefined : `${id}-problem`} className="flex flex-col gap-2">
       <legend className="sr-only">{strings.answers()}</legend>
-      {fields.map((answer, place) => {
-        const letter = getRunLetter(place)
+      {fields.map((answer, index) => {
+        const letter = getRunLetter(index)
         return (
           <div key={letter} className="flex items-center gap-2">
             <input
               aria-label={strings.answer({ letter })}
-              aria-invalid={problem !== undefined && (place < 2 || answer !== '')}
+              aria-invalid={error !== undefined && (index < 2 || answer !== '')}
               placeholder={strings.answer({ letter })}
               autoComplete="off"
               className={`${textFieldClass} h-11 min-w-0 flex-1`}
               value={answer}
-              onChange={(event) => onChange({ answers: fields.with(place, event.target.value) })}
+              onChange={(event) => onChange({ answers: fields.with(index, event.target.value) })}
             />
             <label className="flex min-h-11 min-w-11 items-center gap-1.5 text-14">
               <input
                 type="radio"
                 name={`${id}-right`}
-                aria-label={strings.isRight({ letter })}
+                aria-label={strings.markCorrect({ letter })}
                 className="size-5"
-                checked={draft.right === place}
-                onChange={() => onChange({ right: place })}
+                checked={draft.right === index}
+                onChange={() => onChange({ right: index })}
               />
               {strings.right()}
             </label>
           </div>
         )
       })}
-      {problem !== undefined && <FieldError id={`${id}-problem`} text={problem} />}
+      {error !== undefined && <FieldError id={`${id}-problem`} text={error} />}
     </fieldset>
   )
 }

@@ -3,39 +3,39 @@ import { flushSync } from 'react-dom'
 import { getCustomStops, getStopsForExport } from '../../runtime/player/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
-import { useDrafts, editStop, retellOrSay } from './store.ts'
+import { useStopDrafts, editStop, applyAnnotationsOrToast } from './store.ts'
 import { StopForm } from './StopForm.tsx'
-import { exchange, listStops, type Listed } from './stops.ts'
+import { swapStops, listStops, type ListedStop } from './stops.ts'
 import { strings } from './strings.ts'
 import { formatTime } from '../../view-model/scene/display-names.ts'
 import { translate } from '../../lib/i18n.ts'
 import { microsToMs } from '../../core/engine/protocol.ts'
 import { goToStop } from './go-to-stop.ts'
-import type { Draft } from './draft.ts'
+import type { StopDraft } from './draft.ts'
 
 interface StopListProps {
-  /** Without the stage beside it: what needs one is not offered. */
-  readonly isAlone?: boolean
+  /** True if no stage is visible. Hides the actions that need one. */
+  readonly isStandalone?: boolean
 }
 
-/** What is new, and below it the stops that there are. */
-export function StopList({ isAlone = false }: StopListProps) {
+/** Shows the forms for new stops, followed by the run's existing stops. */
+export function StopList({ isStandalone = false }: StopListProps) {
   const player = usePlayer()
-  // Another run has other stops, and comes to them at other times.
+  // Re-render when the current run changes, because each run has its own stops and times.
   usePlayerState()
   const run = player.run()
   const stops = useMemo(() => listStops(run), [run])
-  const drafts = useDrafts()
+  const drafts = useStopDrafts()
 
-  /** Only what the run comes to has neighbours in time. */
-  const exchangeWith = (listed: Listed, at: number, by: 1 | -1) => {
-    const other = stops[at + by]
+  /** Returns a handler that swaps a stop with its neighbour, or `undefined` unless the run reaches both. */
+  const getSwapHandler = (listed: ListedStop, position: number, delta: 1 | -1) => {
+    const other = stops[position + delta]
     if (!listed.moment || !other?.moment) return undefined
-    const telling = { stops: exchange(getStopsForExport(run.timeline), listed.index, other.index) }
-    const [one, two] = [at + 1, at + by + 1].toSorted((a, b) => a - b) as [number, number]
+    const annotations = { stops: swapStops(getStopsForExport(run.timeline), listed.index, other.index) }
+    const [one, later] = [position + 1, position + delta + 1].toSorted((a, b) => a - b) as [number, number]
     return (button: HTMLElement) => {
-      flushSync(() => retellOrSay(player, telling, strings.exchanged({ one, other: two })))
-      // A row that is put elsewhere loses the focus; at either end there is nothing more to press.
+      flushSync(() => applyAnnotationsOrToast(player, annotations, strings.swapped({ one, other: later })))
+      // Reordering drops the focus, so restore it. At either end of the list, the button is now disabled.
       const row = button.closest('li')
       const next = button.matches(':disabled') ? row?.querySelector<HTMLElement>('button:enabled') : button
       next?.focus()
@@ -46,25 +46,25 @@ export function StopList({ isAlone = false }: StopListProps) {
       {drafts
         .filter(({ of }) => stops.every(({ key }) => key !== of))
         .map((draft) => {
-          const [there] = draft.places
+          const [anchor] = draft.places
           return (
             <section key={draft.of} className="mb-3 rounded-card border-[1.5px] border-ink bg-bg px-3">
-              <h3 className="pt-2 text-16 font-semibold">{newTitle(there?.time)}</h3>
-              <StopForm draft={draft} title={newTitle(there?.time)} done={strings.added()} />
+              <h3 className="pt-2 text-16 font-semibold">{newTitle(anchor?.time)}</h3>
+              <StopForm draft={draft} title={newTitle(anchor?.time)} savedMessage={strings.added()} />
             </section>
           )
         })}
       {stops.length === 0 && <NoStops />}
       <ol>
-        {stops.map((listed, at) => (
+        {stops.map((listed, position) => (
           <StopRow
             key={listed.key}
             listed={listed}
-            number={at + 1}
-            isAlone={isAlone}
+            number={position + 1}
+            isStandalone={isStandalone}
             draft={drafts.find(({ of }) => of === listed.key)}
-            onEarlier={exchangeWith(listed, at, -1)}
-            onLater={exchangeWith(listed, at, 1)}
+            onEarlier={getSwapHandler(listed, position, -1)}
+            onLater={getSwapHandler(listed, position, 1)}
           />
         ))}
       </ol>
@@ -72,19 +72,19 @@ export function StopList({ isAlone = false }: StopListProps) {
   )
 }
 
-/** A fix is a run of its own, with none of the stops that somebody wrote before: they are where they were. */
+/** The empty state. Offers to copy the stops of another run, since a run such as the fix starts without any. */
 function NoStops() {
   const player = usePlayer()
   const { runs } = usePlayerState()
-  const other = runs.find(({ run, isHidden: isPruned }) => !isPruned && getCustomStops(run.plan).length > 0)
+  const other = runs.find(({ run, isHidden }) => !isHidden && getCustomStops(run.plan).length > 0)
   if (!other) return <p className="text-14 text-muted">{strings.noStops()}</p>
   const copy = () => {
     const stops = getCustomStops(other.run.plan).map((stop) => ({ ...stop, mayBeUntrue: true }))
-    retellOrSay(player, { stops }, strings.copied())
+    applyAnnotationsOrToast(player, { stops }, strings.copied())
   }
   return (
     <p className="text-14">
-      {strings.elsewhere({ id: other.id })}{' '}
+      {strings.stopsInOtherRun({ id: other.id })}{' '}
       <Button variant="link" className="text-14" onClick={copy}>
         {strings.copy()}
       </Button>
@@ -93,92 +93,91 @@ function NoStops() {
 }
 
 const newTitle = (time: string | undefined): string =>
-  time === undefined ? strings.anotherStop() : strings.newStop({ time })
+  time === undefined ? strings.newStopWithoutTime() : strings.newStop({ time })
 
 interface StopRowProps {
-  readonly listed: Listed
-  /** From 1, in the order in which they come. */
+  readonly listed: ListedStop
+  /** The 1-based position in playback order. */
   readonly number: number
-  readonly isAlone: boolean
-  /** What is being changed of it. */
-  readonly draft: Draft | undefined
-  /** Undefined: there is none on that side. */
+  readonly isStandalone: boolean
+  /** The unsaved changes, if the stop is being edited. */
+  readonly draft: StopDraft | undefined
+  /** `undefined` if there is no stop to swap with. */
   readonly onEarlier: ((button: HTMLElement) => void) | undefined
   readonly onLater: ((button: HTMLElement) => void) | undefined
 }
 
-/** A stop, and what can be done with it. */
-function StopRow({ listed, number, isAlone, draft, onEarlier, onLater }: StopRowProps) {
+function StopRow({ listed, number, isStandalone, draft, onEarlier, onLater }: StopRowProps) {
   const player = usePlayer()
-  const { stop: shown } = usePlayerState()
+  const { stop: currentStop } = usePlayerState()
   const { plan } = player.run()
   const { index, stop, moment } = listed
-  const facts = [
-    moment ? strings.at({ time: formatTime(moment.at, plan) }) : strings.never(),
-    ...(stop.ask === undefined ? [] : [strings.asks()]),
+  const details = [
+    moment ? strings.at({ time: formatTime(moment.at, plan) }) : strings.notReached(),
+    ...(stop.ask === undefined ? [] : [strings.hasQuestion()]),
     ...(stop.note === undefined ? [] : [strings.hasNote()]),
-    ...(typeof stop.when === 'number' ? [] : [strings.follows()]),
+    ...(typeof stop.when === 'number' ? [] : [strings.followsEvent()]),
   ]
   const stops = () => getStopsForExport(player.run().timeline)
-  const { mayBeUntrue = false, ...sure } = stop
+  const { mayBeUntrue = false, ...confirmed } = stop
   const move = () => {
     const { at } = player.getState()
-    const moved = stops().with(index, { ...sure, when: microsToMs(at) })
-    retellOrSay(player, { stops: moved }, strings.moved({ time: formatTime(at, plan) }))
+    const moved = stops().with(index, { ...confirmed, when: microsToMs(at) })
+    applyAnnotationsOrToast(player, { stops: moved }, strings.moved({ time: formatTime(at, plan) }))
   }
-  const remove = () => retellOrSay(player, { stops: stops().toSpliced(index, 1) }, strings.deleted())
-  const confirm = () => retellOrSay(player, { stops: stops().with(index, sure) }, strings.confirmed())
-  const onStage = [
+  const remove = () => applyAnnotationsOrToast(player, { stops: stops().toSpliced(index, 1) }, strings.deleted())
+  const confirm = () => applyAnnotationsOrToast(player, { stops: stops().with(index, confirmed) }, strings.confirmed())
+  const stageActions = [
     {
       text: strings.goThere(),
       label: strings.goToStop({ number }),
-      go: moment && (() => goToStop(player, number)),
+      onClick: moment && (() => goToStop(player, number)),
     },
-    { text: strings.moveHere(), label: strings.moveStop({ number }), go: move },
+    { text: strings.moveHere(), label: strings.moveStop({ number }), onClick: move },
   ]
-  const acts = [
-    { text: strings.edit(), label: strings.editStop({ number }), go: () => editStop(player, listed) },
-    ...(isAlone ? [] : onStage),
-    { text: strings.earlier(), label: strings.sayEarlier({ number }), go: onEarlier },
-    { text: strings.later(), label: strings.sayLater({ number }), go: onLater },
-    { text: strings.delete(), label: strings.deleteStop({ number }), go: remove },
+  const actions = [
+    { text: strings.edit(), label: strings.editStop({ number }), onClick: () => editStop(player, listed) },
+    ...(isStandalone ? [] : stageActions),
+    { text: strings.earlier(), label: strings.moveEarlier({ number }), onClick: onEarlier },
+    { text: strings.later(), label: strings.moveLater({ number }), onClick: onLater },
+    { text: strings.delete(), label: strings.deleteStop({ number }), onClick: remove },
   ]
   return (
     <li
-      aria-current={shown?.index === index ? 'step' : undefined}
+      aria-current={currentStop?.index === index ? 'step' : undefined}
       className="mb-2 rounded-card border-[1.5px] border-line bg-bg px-3 pt-2 pb-1 aria-[current=step]:border-ink"
     >
       <p className="flex flex-wrap gap-x-3 text-14 text-muted">
         <span className="font-semibold text-ink">{strings.stop({ number })}</span>
-        {facts.map((fact) => (
-          <span key={fact}>{fact}</span>
+        {details.map((detail) => (
+          <span key={detail}>{detail}</span>
         ))}
       </p>
       <p className="line-clamp-2 text-16 wrap-anywhere">{translate(stop.say)}</p>
       {mayBeUntrue && (
         <p className="flex flex-wrap items-center gap-x-2 text-14">
-          {strings.mayBeUntrue()}
+          {strings.mayBeOutdated()}
           <Button variant="link" className="text-14" onClick={confirm}>
-            {strings.isTrue()}
+            {strings.confirm()}
           </Button>
         </p>
       )}
       <div className="-ms-1 flex flex-wrap gap-x-3">
-        {acts.map(({ text, label, go }) => (
+        {actions.map(({ text, label, onClick }) => (
           <Button
             key={text}
             variant="link"
             className="text-14 disabled:no-underline"
             aria-label={label}
-            disabled={!go}
-            onClick={({ currentTarget }) => go?.(currentTarget)}
+            disabled={!onClick}
+            onClick={({ currentTarget }) => onClick?.(currentTarget)}
           >
             {text}
           </Button>
         ))}
       </div>
       {draft && (
-        <StopForm draft={draft} listed={listed} title={strings.editedStop({ number })} done={strings.saved()} />
+        <StopForm draft={draft} listed={listed} title={strings.editedStop({ number })} savedMessage={strings.saved()} />
       )}
     </li>
   )

@@ -2,22 +2,29 @@ import { describe, expect, test } from 'vitest'
 import { ScenarioError } from '../../core/engine/errors.ts'
 import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../../runtime/run.ts'
-import { answerFields, draftOf, problemsOf, refusedField, stopOf, type Draft } from './draft.ts'
+import {
+  countAnswerFields,
+  toStopDraft,
+  validateStopDraft,
+  toStopFormErrors,
+  draftToStop,
+  type StopDraft,
+} from './draft.ts'
 
-const draft = (part: Partial<Draft>): Draft => ({
-  ...draftOf({ when: 100, say: '' }, '', [{ when: 100, time: '0.1 s' }]),
-  ...part,
+const draft = (patch: Partial<StopDraft>): StopDraft => ({
+  ...toStopDraft({ when: 100, say: '' }, '', [{ when: 100, time: '0.1 s' }]),
+  ...patch,
 })
-const asking = (part: Partial<Draft>) =>
-  draft({ say: 'Look.', ask: 'What now?', answers: ['this', 'that'], right: 1, ...part })
+const withQuestion = (patch: Partial<StopDraft>) =>
+  draft({ say: 'Look.', ask: 'What now?', answers: ['this', 'that'], right: 1, ...patch })
 
-describe('what is written becomes a stop', () => {
-  test('without what was left blank', () => {
-    expect(stopOf(draft({ say: ' Look. ', note: '  ' }))).toEqual({ when: 100, say: 'Look.' })
+describe('draftToStop', () => {
+  test('trims text and omits blank fields', () => {
+    expect(draftToStop(draft({ say: ' Look. ', note: '  ' }))).toEqual({ when: 100, say: 'Look.' })
   })
 
-  test('with its question, the right answer still marked where one before it was left blank', () => {
-    expect(stopOf(asking({ answers: [' ', 'this', 'that '], right: 2, because: 'So.' }))).toEqual({
+  test('keeps the correct answer marked when an earlier answer is blank', () => {
+    expect(draftToStop(withQuestion({ answers: [' ', 'this', 'that '], right: 2, because: 'So.' }))).toEqual({
       when: 100,
       say: 'Look.',
       ask: 'What now?',
@@ -26,51 +33,59 @@ describe('what is written becomes a stop', () => {
     })
   })
 
-  test('and a stop is written as it was', () => {
-    const stop = stopOf(asking({ because: 'So.', note: 'Wait.' }))
-    expect(stopOf(draftOf(stop, 'key', []))).toEqual(stop)
+  test('round-trips with toStopDraft', () => {
+    const stop = draftToStop(withQuestion({ because: 'So.', note: 'Wait.' }))
+    expect(draftToStop(toStopDraft(stop, 'key', []))).toEqual(stop)
   })
 })
 
-describe('what is wrong', () => {
+describe('stop form validation', () => {
   test.each([
-    ['nothing is said', draft({ say: ' ' }), { say: 'Write what is said here.' }],
-    ['one answer', asking({ answers: ['this', ' '] }), { answers: 'A question needs two answers at least.' }],
-    ['the same answer twice', asking({ answers: ['this', 'this '] }), { answers: /the same/ }],
-    ['none is right', asking({ right: undefined }), { answers: 'Mark the answer that is right.' }],
-    ['what is right is blank', asking({ answers: ['this', 'that', ''], right: 2 }), { answers: /Mark/ }],
-  ])('%s', (_, wrong, problems) => {
-    const [[field, words] = []] = Object.entries(problems)
-    expect(Object.keys(problemsOf(wrong))).toEqual([field])
-    expect(problemsOf(wrong)[field as 'say']).toMatch(words ?? '')
+    ['rejects empty text', draft({ say: ' ' }), { say: 'Write what is said here.' }],
+    [
+      'rejects a single answer',
+      withQuestion({ answers: ['this', ' '] }),
+      { answers: 'A question needs two answers at least.' },
+    ],
+    ['rejects duplicate answers', withQuestion({ answers: ['this', 'this '] }), { answers: /the same/ }],
+    [
+      'rejects a question with no correct answer',
+      withQuestion({ right: undefined }),
+      { answers: 'Mark the answer that is right.' },
+    ],
+    ['rejects a blank correct answer', withQuestion({ answers: ['this', 'that', ''], right: 2 }), { answers: /Mark/ }],
+  ])('%s', (_, invalid, errors) => {
+    const [[field, message] = []] = Object.entries(errors)
+    expect(Object.keys(validateStopDraft(invalid))).toEqual([field])
+    expect(validateStopDraft(invalid)[field as 'say']).toMatch(message ?? '')
   })
 
   test.each([
-    ['only something said', draft({ say: 'Look.' })],
-    ['a question', asking({})],
-    ['answers whose question was taken away', asking({ ask: ' ', answers: ['this'] })],
-  ])('%s: nothing', (_, right) => expect(problemsOf(right)).toEqual({}))
+    ['text only', draft({ say: 'Look.' })],
+    ['a question', withQuestion({})],
+    ['leftover answers without a question', withQuestion({ ask: ' ', answers: ['this'] })],
+  ])('accepts %s', (_, valid) => expect(validateStopDraft(valid)).toEqual({}))
 
   test.each([
     ['say', draft({ say: 'x'.repeat(4001) }), 'It takes at most 4000 characters.'],
-    ['answers', asking({ answers: ['x'.repeat(301), 'that'] }), 'It takes at most 300 characters.'],
+    ['answers', withQuestion({ answers: ['x'.repeat(301), 'that'] }), 'It takes at most 300 characters.'],
     ['note', draft({ say: 'Look.', note: 'x'.repeat(4001) }), 'It takes at most 4000 characters.'],
-  ])('the engine refuses a text that is too long, at its field: %s', (field, long, words) => {
+  ])('reports text over the length limit on its field: %s', (field, long, message) => {
     const run = Run.create(counterScenario(), counterProtocol)
-    const refused = (() => {
+    const thrown = (() => {
       try {
-        return run.annotate({ stops: [{ when: 0, say: 'before' }, stopOf(long)] })
+        return run.annotate({ stops: [{ when: 0, say: 'before' }, draftToStop(long)] })
       } catch (error) {
         return error
       }
     })()
-    expect(refused).toBeInstanceOf(ScenarioError)
-    expect(refusedField(refused as ScenarioError)).toEqual({ [field]: words })
+    expect(thrown).toBeInstanceOf(ScenarioError)
+    expect(toStopFormErrors(thrown as ScenarioError)).toEqual({ [field]: message })
   })
 })
 
-test('there is one field more than there are answers, from two to four', () => {
-  const fields = (answers: readonly string[]) => answerFields(draft({ answers }))
+test('shows one spare answer field, with a minimum of two and no spare beyond four', () => {
+  const fields = (answers: readonly string[]) => countAnswerFields(draft({ answers }))
   expect([[], ['a'], ['a', 'b'], ['a', 'b', 'c'], ['a', 'b', 'c', 'd']].map(fields)).toEqual([2, 2, 3, 4, 4])
   expect(fields(['a', 'b', 'c', 'd', 'e'])).toBe(5)
 })

@@ -3,14 +3,14 @@ import type { ScenarioError } from '../../core/engine/errors.ts'
 import { stopTimeSchema, type Stop } from '../../core/engine/scenario.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
-import type { StopPlace } from './stops.ts'
+import type { StopAnchor } from './stops.ts'
 
-/** A stop while it is written, as the browser keeps it, too. */
-export const draftSchema = v.object({
-  /** The key of the stop that it changes; empty: it will be another one. */
+/** The state of the stop form, which is also saved in browser storage. */
+export const stopDraftSchema = v.object({
+  /** The key of the stop being edited, or empty for a new stop. */
   of: v.string(),
   when: stopTimeSchema,
-  /** Where else it can be at that moment. */
+  /** The anchors that the user can choose from. */
   places: v.pipe(
     v.array(v.object({ when: stopTimeSchema, time: v.string(), event: v.exactOptional(v.string()) })),
     v.readonly(),
@@ -18,20 +18,20 @@ export const draftSchema = v.object({
   say: v.string(),
   ask: v.string(),
   answers: v.pipe(v.array(v.string()), v.readonly()),
-  /** The place of the right answer. */
+  /** The index of the correct answer. */
   right: v.undefinedable(v.number()),
   because: v.string(),
   note: v.string(),
 })
-export type Draft = Readonly<v.InferOutput<typeof draftSchema>>
+export type StopDraft = Readonly<v.InferOutput<typeof stopDraftSchema>>
 
 type Field = 'say' | 'ask' | 'answers' | 'because' | 'note'
-export type Problems = Readonly<Partial<Record<Field, string>>>
+export type StopFormErrors = Readonly<Partial<Record<Field, string>>>
 
-const answersMax = 4
-const answersMin = 2
+const MAX_ANSWERS = 4
+const MIN_ANSWERS = 2
 
-export function draftOf(stop: Stop, key: string, places: readonly StopPlace[]): Draft {
+export function toStopDraft(stop: Stop, key: string, places: readonly StopAnchor[]): StopDraft {
   const { when, say, ask = '', options = [], because = '', note = '' } = stop
   const right = options.findIndex((option) => option.right)
   return {
@@ -49,12 +49,12 @@ export function draftOf(stop: Stop, key: string, places: readonly StopPlace[]): 
 
 const isBlank = (text: string) => text.trim() === ''
 
-/** Answers that are left blank are none, and without a question there is nothing to answer. */
-export function stopOf({ when, say, ask, answers, right, because, note }: Draft): Stop {
-  const options = answers.flatMap((answer, place) =>
-    isBlank(answer) ? [] : [{ say: answer.trim(), ...(place === right && { right: true }) }],
+/** Converts a draft to a stop. Drops blank answers, and all answers if the question is blank. */
+export function draftToStop({ when, say, ask, answers, right, because, note }: StopDraft): Stop {
+  const options = answers.flatMap((answer, index) =>
+    isBlank(answer) ? [] : [{ say: answer.trim(), ...(index === right && { right: true }) }],
   )
-  const asked = {
+  const question = {
     ask: ask.trim(),
     options,
     ...(!isBlank(because) && { because: because.trim() }),
@@ -62,28 +62,28 @@ export function stopOf({ when, say, ask, answers, right, because, note }: Draft)
   return {
     when,
     say: say.trim(),
-    ...(!isBlank(ask) && asked),
+    ...(!isBlank(ask) && question),
     ...(!isBlank(note) && { note: note.trim() }),
   }
 }
 
-/** One answer's field more than is written, so that nobody has to ask for it. */
-export function answerFields({ answers }: Draft): number {
+/** Returns how many answer fields to show: those filled in, plus an empty one if more are allowed. */
+export function countAnswerFields({ answers }: StopDraft): number {
   const written = answers.findLastIndex((answer) => !isBlank(answer)) + 1
-  return Math.max(answersMin, Math.min(written + 1, answersMax), written)
+  return Math.max(MIN_ANSWERS, Math.min(written + 1, MAX_ANSWERS), written)
 }
 
-/** What is still wrong, in words, by field. How long a text may be is for the engine to say. */
-export function problemsOf(draft: Draft): Problems {
-  const { options = [], ask } = stopOf(draft)
-  const answers = ask === undefined ? undefined : problemOf(options)
+/** Returns error messages by field. Length limits are left to the scenario's own validation. */
+export function validateStopDraft(draft: StopDraft): StopFormErrors {
+  const { options = [], ask } = draftToStop(draft)
+  const answers = ask === undefined ? undefined : validateAnswers(options)
   return { ...(isBlank(draft.say) && { say: strings.noText() }), ...(answers !== undefined && { answers }) }
 }
 
-function problemOf(options: NonNullable<Stop['options']>): string | undefined {
-  if (options.length < answersMin) return strings.fewAnswers()
-  if (new Set(options.map(({ say }) => say)).size < options.length) return strings.sameAnswers()
-  if (!options.some(({ right }) => right)) return strings.noneRight()
+function validateAnswers(options: NonNullable<Stop['options']>): string | undefined {
+  if (options.length < MIN_ANSWERS) return strings.tooFewAnswers()
+  if (new Set(options.map(({ say }) => say)).size < options.length) return strings.duplicateAnswers()
+  if (!options.some(({ right }) => right)) return strings.noCorrectAnswer()
   return undefined
 }
 
@@ -94,8 +94,8 @@ const fieldNames: Readonly<Record<string, Field>> = {
   note: 'note',
 }
 
-/** What the engine refuses, at the field that it is about: `stops[2].options[0].say`. */
-export function refusedField({ path, expected }: ScenarioError): Problems {
+/** Maps a `ScenarioError` with a path such as `stops[2].options[0].say` to the matching form field. */
+export function toStopFormErrors({ path, expected }: ScenarioError): StopFormErrors {
   const field = /^stops\[\d+\]\.(\w+)/.exec(path)?.[1] ?? ''
-  return { [fieldNames[field] ?? 'say']: strings.takes({ expected: translate(expected) }) }
+  return { [fieldNames[field] ?? 'say']: strings.invalidValue({ expected: translate(expected) }) }
 }

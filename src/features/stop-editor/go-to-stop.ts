@@ -3,10 +3,10 @@ import { useUi } from '../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
 import type { Player } from '../../runtime/player/player.ts'
 
-/** `number`: from 1, in the order in which the stops come. */
+/** Jumps to a stop by its 1-based position in playback order, or shows a toast if there is no such stop. */
 export function goToStop(player: Player, number: number): void {
-  const there = jumpToStop(player.session(), number)
-  if (there) player.setSession(there, false)
+  const session = jumpToStop(player.session(), number)
+  if (session) player.setSession(session, false)
   else {
     const count = locateAllStops(player.run()).length
     useUi

@@ -3,21 +3,21 @@ import { describe, expect, test } from 'vitest'
 import type { Stop } from '../../core/engine/scenario.ts'
 import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../../runtime/run.ts'
-import { exchange, listStops, isSamePlace, placesAt } from './stops.ts'
+import { swapStops, listStops, isSameStopTime, getStopAnchors } from './stops.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import { locateAllStops } from '../../runtime/player/sync.ts'
 import { openPreset } from '../../ui/state/workspace.ts'
 
 const runOf = (stops: readonly Stop[]) => Run.create(counterScenario({ stops: [...stops] }), counterProtocol)
 const listed = (stops: readonly Stop[]) => listStops(runOf(stops))
-const said = (stops: readonly Stop[]) => listed(stops).map(({ stop }) => stop.say)
+const listTexts = (stops: readonly Stop[]) => listed(stops).map(({ stop }) => stop.say)
 
-const started: Stop['when'] = { note: 'beat' }
+const onBeat: Stop['when'] = { note: 'beat' }
 
-describe('the list', () => {
-  test('is in the order in which the run comes to the stops, whatever the order in which they were added', () => {
+describe('listStops', () => {
+  test('sorts stops in playback order, not insertion order', () => {
     expect(
-      said([
+      listTexts([
         { when: 300, say: 'third' },
         { when: 0, say: 'first' },
         { when: 120, say: 'second' },
@@ -25,7 +25,7 @@ describe('the list', () => {
     ).toEqual(['first', 'second', 'third'])
   })
 
-  test('ends with those to which the run never comes, and they have no moment', () => {
+  test('lists unreached stops last, without a moment', () => {
     const list = listed([
       { when: { note: 'nothing of the kind' }, say: 'never' },
       { when: 100_000, say: 'after the end' },
@@ -38,7 +38,7 @@ describe('the list', () => {
     ])
   })
 
-  test('tells stops apart that say the same', () => {
+  test('gives stops with the same text distinct keys', () => {
     const list = listed([
       { when: 100, say: 'Look.' },
       { when: 200, say: 'Look.' },
@@ -47,37 +47,37 @@ describe('the list', () => {
   })
 })
 
-describe('two that change places', () => {
-  const one: Stop = { when: 100, say: 'one', note: 'slowly' }
-  const other: Stop = { when: started, say: 'other', ask: 'What now?' }
+describe('swapStops', () => {
+  const first: Stop = { when: 100, say: 'one', note: 'slowly' }
+  const second: Stop = { when: onBeat, say: 'other', ask: 'What now?' }
 
-  test('keep what they say, and the places what they are tied to', () => {
-    expect(exchange([one, other], 0, 1)).toEqual([
+  test('swaps the content and leaves the times and anchors in place', () => {
+    expect(swapStops([first, second], 0, 1)).toEqual([
       { when: 100, say: 'other', ask: 'What now?' },
-      { when: started, say: 'one', note: 'slowly' },
+      { when: onBeat, say: 'one', note: 'slowly' },
     ])
   })
 
-  test('at one moment are told the other way round', () => {
+  test('reverses the order of two stops at the same time', () => {
     const both = ['a', 'b'].map((say) => ({ when: 100, say }))
-    expect(said(both)).toEqual(['a', 'b'])
-    expect(said(exchange(both, 0, 1))).toEqual(['b', 'a'])
+    expect(listTexts(both)).toEqual(['a', 'b'])
+    expect(listTexts(swapStops(both, 0, 1))).toEqual(['b', 'a'])
   })
 
-  test('twice are as they were, and nothing else has moved', () => {
+  test('is its own inverse and never changes the times', () => {
     const stops = fc.uniqueArray(fc.nat(999), { minLength: 2, maxLength: 6 })
     fc.assert(
       fc.property(stops, fc.nat(5), fc.nat(5), (times, a, b) => {
         const list = times.map((when) => ({ when, say: `at ${when}` }))
-        const once = exchange(list, a, b)
+        const once = swapStops(list, a, b)
         expect(once.map(({ when }) => when)).toEqual(times)
-        expect(exchange(once, a, b)).toEqual(list)
+        expect(swapStops(once, a, b)).toEqual(list)
       }),
     )
   })
 })
 
-/** E1: a crash at 2,345 ms, and S2 is promoted at 2,545 ms. */
+/** In scenario E1, a crash happens at 2,345 ms and S2 is promoted at 2,545 ms. */
 async function runAt(atMs: number): Promise<[Run, Moment]> {
   const run = (await openPreset('E1')).player.run()
   run.timeline.advanceTo(run.plan.endsAt)
@@ -85,33 +85,33 @@ async function runAt(atMs: number): Promise<[Run, Moment]> {
   return [run, { ...run.timeline.momentAt(at), at }]
 }
 
-test('where nothing is told a stop has its time alone', async () => {
-  expect(placesAt(...(await runAt(2500.5)))).toEqual([{ when: 2500.5, time: '2.50 s' }])
+test('offers only the time as an anchor if no note is emitted at that moment', async () => {
+  expect(getStopAnchors(...(await runAt(2500.5)))).toEqual([{ when: 2500.5, time: '2.50 s' }])
 })
 
-test('where something is told it can follow that', async () => {
+test('offers a note emitted at that moment as an anchor', async () => {
   const [run, moment] = await runAt(2545)
-  const [there, ...tied] = placesAt(run, moment)
-  expect(there.when).toBe(2545)
-  expect(tied).toContainEqual(
+  const [timeAnchor, ...eventAnchors] = getStopAnchors(run, moment)
+  expect(timeAnchor.when).toBe(2545)
+  expect(eventAnchors).toContainEqual(
     expect.objectContaining({ when: { note: 'promoted' }, event: expect.stringContaining('S2') }),
   )
 })
 
-test('a stop that follows an event is where that was told, each time of several', async () => {
+test('locates a stop anchored to a note at the step that emitted it', async () => {
   const [run] = await runAt(0)
   const { trace } = run.timeline
   const last = trace.findLast((event) => event.kind === 'note')
-  if (last?.kind !== 'note') throw new Error('E1 tells something')
-  const place = placesAt(run, run.timeline.momentOfStep(last.step)).find(({ event }) => event !== undefined)
-  if (!place) throw new Error('it can be followed')
-  const [halt] = locateAllStops(run.annotate({ stops: [{ when: place.when, say: 'There.' }] }))
-  expect(halt?.moment).toEqual(run.timeline.momentOfStep(last.step))
+  if (last?.kind !== 'note') throw new Error('Expected E1 to emit a note')
+  const anchor = getStopAnchors(run, run.timeline.momentOfStep(last.step)).find(({ event }) => event !== undefined)
+  if (!anchor) throw new Error('Expected an event anchor')
+  const [located] = locateAllStops(run.annotate({ stops: [{ when: anchor.when, say: 'There.' }] }))
+  expect(located?.moment).toEqual(run.timeline.momentOfStep(last.step))
 })
 
-test('the first of several need not be counted', () => {
-  expect(isSamePlace({ note: 'promoted' }, { note: 'promoted', nth: 1 })).toBe(true)
-  expect(isSamePlace({ note: 'promoted' }, { note: 'promoted', nth: 2 })).toBe(false)
-  expect(isSamePlace({ note: 'promoted' }, 100)).toBe(false)
-  expect(isSamePlace(100, 100)).toBe(true)
+test('treats an omitted nth as the first occurrence', () => {
+  expect(isSameStopTime({ note: 'promoted' }, { note: 'promoted', nth: 1 })).toBe(true)
+  expect(isSameStopTime({ note: 'promoted' }, { note: 'promoted', nth: 2 })).toBe(false)
+  expect(isSameStopTime({ note: 'promoted' }, 100)).toBe(false)
+  expect(isSameStopTime(100, 100)).toBe(true)
 })

@@ -7,65 +7,65 @@ import { microsToMs } from '../../core/engine/protocol.ts'
 import { formatTime } from '../../view-model/scene/display-names.ts'
 import { narrateEvent } from '../../view-model/scene/narrate.ts'
 
-export interface Listed {
-  /** By what it says, wherever it stands. */
+export interface ListedStop {
+  /** A unique key derived from the stop's content, so it does not change when the stop moves. */
   readonly key: string
-  /** Its place in the scenario. */
+  /** The index in the scenario's `stops`. */
   readonly index: number
   readonly stop: Stop
-  /** Undefined: this run never comes to it. */
+  /** When the run reaches the stop, or `undefined` if it never does. */
   readonly moment?: Moment
 }
 
-/** In the order in which the run comes to them, and last those to which it never does. Plays the run to its end. */
-export function listStops({ timeline }: Run): readonly Listed[] {
+/** Lists the stops in playback order, with unreached ones last. Simulates the run to its end. */
+export function listStops({ timeline }: Run): readonly ListedStop[] {
   const stops = getStopsForExport(timeline)
   const keys = toUniqueKeys(stops.map(getStopKey))
   timeline.advanceTo(timeline.plan.endsAt)
-  const halts = locateStops(stops, timeline)
-  const places = [
-    ...halts.map(({ index, moment }) => ({ index, moment })),
-    ...stops.flatMap((_, index) => (halts.some((halt) => halt.index === index) ? [] : [{ index }])),
+  const reached = locateStops(stops, timeline)
+  const entries = [
+    ...reached.map(({ index, moment }) => ({ index, moment })),
+    ...stops.flatMap((_, index) => (reached.some((located) => located.index === index) ? [] : [{ index }])),
   ]
-  return places.map((place) => ({
-    ...place,
-    key: keys[place.index] as string,
-    stop: stops[place.index] as Stop,
+  return entries.map((entry) => ({
+    ...entry,
+    key: keys[entry.index] as string,
+    stop: stops[entry.index] as Stop,
   }))
 }
 
-/** What two stops say changes places; a place keeps its time, or the event that it is tied to. */
-export function exchange(stops: readonly Stop[], one: number, other: number): readonly Stop[] {
-  const [first, second] = [stops[one], stops[other]]
+/** Swaps the content of two stops. Each position keeps its time or anchor event. */
+export function swapStops(stops: readonly Stop[], a: number, b: number): readonly Stop[] {
+  const [first, second] = [stops[a], stops[b]]
   if (!first || !second) return stops
-  return stops.with(one, { ...second, when: first.when }).with(other, { ...first, when: second.when })
+  return stops.with(a, { ...second, when: first.when }).with(b, { ...first, when: second.when })
 }
 
-/** Where a stop can be: at a time, or right after an event that it then follows. */
-export interface StopPlace {
+/** A position for a stop: a fixed time, or right after an event, in which case it moves with that event. */
+export interface StopAnchor {
   readonly when: Stop['when']
   readonly time: string
-  /** The event, in words. */
+  /** A description of the event. */
   readonly event?: string
 }
 
-/** At that moment, or right after one of the notes that were told at that very instant. */
-export function placesAt(run: Run, moment: Moment): readonly [StopPlace, ...(readonly StopPlace[])] {
+/** Returns the possible anchors at `moment`: its time, then each note event emitted at that instant. */
+export function getStopAnchors(run: Run, moment: Moment): readonly [StopAnchor, ...(readonly StopAnchor[])] {
   const { timeline, plan } = run
-  const story = { plan, trace: timeline.trace }
+  const context = { plan, trace: timeline.trace }
   const past = timeline.trace.slice(0, timeline.traceCount(moment))
   const time = formatTime(moment.at, plan)
-  const tied = past.flatMap((event, id): readonly StopPlace[] => {
+  const eventAnchors = past.flatMap((event, id): readonly StopAnchor[] => {
     if (event.kind !== 'note' || event.at !== moment.at) return []
     const { note } = event
-    const nth = past.filter((each, i) => i <= id && each.kind === 'note' && each.note === note).length
-    return [{ when: nth === 1 ? { note } : { note, nth }, time, event: narrateEvent(event, story) }]
+    const nth = past.filter((earlier, i) => i <= id && earlier.kind === 'note' && earlier.note === note).length
+    return [{ when: nth === 1 ? { note } : { note, nth }, time, event: narrateEvent(event, context) }]
   })
-  return [{ when: microsToMs(moment.at), time }, ...tied]
+  return [{ when: microsToMs(moment.at), time }, ...eventAnchors]
 }
 
-/** The first and the only one need not be counted. */
-export function isSamePlace(one: Stop['when'], other: Stop['when']): boolean {
-  if (typeof one === 'number' || typeof other === 'number') return one === other
-  return one.note === other.note && (one.nth ?? 1) === (other.nth ?? 1)
+/** Compares two stop times. An omitted `nth` means 1. */
+export function isSameStopTime(a: Stop['when'], b: Stop['when']): boolean {
+  if (typeof a === 'number' || typeof b === 'number') return a === b
+  return a.note === b.note && (a.nth ?? 1) === (b.nth ?? 1)
 }

@@ -4,111 +4,111 @@ import type { Player } from '../../runtime/player/player.ts'
 import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
-import { draftOf, draftSchema, type Draft } from './draft.ts'
-import { type Listed, placesAt } from './stops.ts'
+import { toStopDraft, stopDraftSchema, type StopDraft } from './draft.ts'
+import { type ListedStop, getStopAnchors } from './stops.ts'
 import { assertXmlSafeText } from '../../core/engine/xml-safe-text.ts'
 import { ScenarioError } from '../../core/engine/errors.ts'
 import type { Annotations } from '../../core/engine/plan.ts'
 import { translate } from '../../lib/i18n.ts'
 
-type CalledField = 'say' | 'ask'
+type FocusField = 'say' | 'ask'
 
-interface Desk {
-  /** Of each piece of work. */
-  readonly drafts: ReadonlyMap<Player, readonly Draft[]>
-  /** The one that was asked for just now, and the field of it that is to be written in. */
-  readonly called: { readonly of: string; readonly field: CalledField } | null
+interface StopEditorState {
+  /** The open stop forms of each workspace's player. */
+  readonly drafts: ReadonlyMap<Player, readonly StopDraft[]>
+  /** A pending request to focus a field in the form of the stop with key `of`. */
+  readonly focusRequest: { readonly of: string; readonly field: FocusField } | null
 }
 
-/** What is being written stays while the run plays, and while something else is looked at. */
-const useDesk = create<Desk>()(() => ({ drafts: new Map(), called: null }))
+/** Drafts are stored outside the components, so they survive playback and switching tabs. */
+const useStopEditor = create<StopEditorState>()(() => ({ drafts: new Map(), focusRequest: null }))
 
-const none: readonly Draft[] = []
-const draftsOf = ({ drafts }: Desk, player: Player) => drafts.get(player) ?? none
+const NO_DRAFTS: readonly StopDraft[] = []
+const selectDrafts = ({ drafts }: StopEditorState, player: Player) => drafts.get(player) ?? NO_DRAFTS
 
-export const writtenIn = (player: Player): readonly Draft[] => draftsOf(useDesk.getState(), player)
+export const getStopDrafts = (player: Player): readonly StopDraft[] => selectDrafts(useStopEditor.getState(), player)
 
-/** Whether something is being written that is none of the run's stops yet. */
-export const isWriting = (player: Player): boolean => writtenIn(player).length > 0
+/** Returns true if a stop form is open and not yet saved. */
+export const hasStopDrafts = (player: Player): boolean => getStopDrafts(player).length > 0
 
-function setDrafts(player: Player, written: readonly Draft[]): void {
-  const drafts = new Map(useDesk.getState().drafts)
-  if (written.length > 0) drafts.set(player, written)
+function setDrafts(player: Player, next: readonly StopDraft[]): void {
+  const drafts = new Map(useStopEditor.getState().drafts)
+  if (next.length > 0) drafts.set(player, next)
   else drafts.delete(player)
-  useDesk.setState({ drafts })
+  useStopEditor.setState({ drafts })
 }
 
-export function useDrafts(): readonly Draft[] {
+export function useStopDrafts(): readonly StopDraft[] {
   const player = usePlayer()
-  return useDesk((desk) => draftsOf(desk, player))
+  return useStopEditor((state) => selectDrafts(state, player))
 }
 
-export const useCalled = (draft: Draft): CalledField | undefined =>
-  useDesk(({ called }) => (called?.of === draft.of ? called.field : undefined))
+export const useRequestedFocus = (draft: StopDraft): FocusField | undefined =>
+  useStopEditor(({ focusRequest }) => (focusRequest?.of === draft.of ? focusRequest.field : undefined))
 
-export const answerCall = (): void => useDesk.setState({ called: null })
+export const clearFocusRequest = (): void => useStopEditor.setState({ focusRequest: null })
 
-/** In place of the one of the same stop, if there is one. */
-export function write(player: Player, draft: Draft, called?: CalledField): void {
-  const drafts = writtenIn(player)
-  const place = drafts.findIndex(({ of }) => of === draft.of)
-  const written = place < 0 ? [...drafts, draft] : drafts.with(place, draft)
-  setDrafts(player, written)
-  if (called) useDesk.setState({ called: { of: draft.of, field: called } })
+/** Stores a draft, replacing any draft of the same stop, and optionally focuses `field`. */
+export function setStopDraft(player: Player, draft: StopDraft, field?: FocusField): void {
+  const drafts = getStopDrafts(player)
+  const index = drafts.findIndex(({ of }) => of === draft.of)
+  const next = index < 0 ? [...drafts, draft] : drafts.with(index, draft)
+  setDrafts(player, next)
+  if (field) useStopEditor.setState({ focusRequest: { of: draft.of, field } })
 }
 
-export const drop = (player: Player, { of }: Draft): void =>
+export const removeStopDraft = (player: Player, { of }: StopDraft): void =>
   setDrafts(
     player,
-    writtenIn(player).filter((each) => each.of !== of),
+    getStopDrafts(player).filter((draft) => draft.of !== of),
   )
 
-/** Opens the form for another stop at the playhead; one that is open already comes here with what is written in it. */
+/** Opens the form for a new stop at the playhead. If that form is already open, it moves there and keeps its text. */
 export function addStopHere(player: Player): void {
   player.pause()
   const { at, moment } = player.getState()
-  const places = placesAt(player.run(), { ...moment, at })
-  const { when } = places[0]
-  const open = writtenIn(player).find(({ of }) => of === '')
-  write(player, { ...(open ?? draftOf({ when, say: '' }, '', places)), when, places }, 'say')
-  prepare()
+  const anchors = getStopAnchors(player.run(), { ...moment, at })
+  const { when } = anchors[0]
+  const existing = getStopDrafts(player).find(({ of }) => of === '')
+  setStopDraft(player, { ...(existing ?? toStopDraft({ when, say: '' }, '', anchors)), when, places: anchors }, 'say')
+  showStopEditor()
 }
 
-export const editStop = (player: Player, { stop, key, moment }: Listed, field: CalledField = 'say'): void =>
-  write(player, draftOf(stop, key, moment ? placesAt(player.run(), moment) : []), field)
+export const editStop = (player: Player, { stop, key, moment }: ListedStop, field: FocusField = 'say'): void =>
+  setStopDraft(player, toStopDraft(stop, key, moment ? getStopAnchors(player.run(), moment) : []), field)
 
-/** Shows the stops, in a lecture hall too, where the inspector is away. */
-export function prepare(): void {
+/** Opens the stop list in the inspector, including in projector mode, where the inspector is normally hidden. */
+export function showStopEditor(): void {
   setCollapsibleOpen('stops', true)
-  useUi.setState(({ theme, isInspectorOpen: hasDetails }) => ({
+  useUi.setState(({ theme, isInspectorOpen }) => ({
     tab: 'script',
     drawer: null,
-    isInspectorOpen: hasDetails || theme === 'projector',
+    isInspectorOpen: isInspectorOpen || theme === 'projector',
   }))
 }
 
-/** Opens the forms of the stops that were being written when the page was left, with all that is in them. */
-export function goOnWriting(player: Player, kept: readonly unknown[]): void {
-  const drafts = kept.filter((draft) => v.is(draftSchema, draft))
-  for (const draft of drafts) write(player, draft)
-  if (drafts.length > 0) prepare()
+/** Reopens the stop forms that were open when the page was closed. Skips invalid saved drafts. */
+export function restoreStopDrafts(player: Player, saved: readonly unknown[]): void {
+  const drafts = saved.filter((draft) => v.is(stopDraftSchema, draft))
+  for (const draft of drafts) setStopDraft(player, draft)
+  if (drafts.length > 0) showStopEditor()
 }
 
-/** Tells the shown run otherwise; a toast says so and offers to take it back. Gives what the engine refuses: then nothing has changed. */
-export function retell(player: Player, telling: Annotations, done: string): ScenarioError | undefined {
+/** Changes the current run's title or stops and shows a toast with Undo. Returns the error if they are invalid. */
+export function applyAnnotations(player: Player, annotations: Annotations, message: string): ScenarioError | undefined {
   try {
-    assertXmlSafeText(telling)
-    player.annotate(telling)
+    assertXmlSafeText(annotations)
+    player.annotate(annotations)
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
     return error
   }
-  useUi.getState().showToast({ text: done, undo: true })
+  useUi.getState().showToast({ text: message, undo: true })
   return undefined
 }
 
-/** Where there is no field to say it at. */
-export function retellOrSay(player: Player, telling: Annotations, done: string): void {
-  const refused = retell(player, telling, done)
-  if (refused) useUi.getState().showToast({ text: translate(refused.message) })
+/** Like `applyAnnotations`, but shows an error as a toast. For callers without a form field to show it in. */
+export function applyAnnotationsOrToast(player: Player, annotations: Annotations, message: string): void {
+  const error = applyAnnotations(player, annotations, message)
+  if (error) useUi.getState().showToast({ text: translate(error.message) })
 }

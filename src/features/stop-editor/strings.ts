@@ -1,11 +1,11 @@
 import { defineStrings } from '../../lib/i18n.ts'
 
 export const strings = defineStrings('demo', {
-  // The demo.
+  // Demo title
   title: 'Title',
   renamed: 'The demo is called “{title}”.',
 
-  // Its stops.
+  // Stop list
   stops: 'Stops, in the order in which they come',
   about:
     'Play to a moment and do what you want to show. Where you want to talk or ask, add a stop: the run waits there.',
@@ -17,17 +17,17 @@ export const strings = defineStrings('demo', {
     one: 'There is no stop {number}: this run has one.',
     other: 'There is no stop {number}: this run has {count}.',
   },
-  elsewhere: 'Your stops are in run {id}, for which you wrote them.',
+  stopsInOtherRun: 'Your stops are in run {id}, for which you wrote them.',
   copy: 'Have them here, too',
   copied: 'They are in this run, too.',
-  mayBeUntrue: 'Written before the run was changed. Is it still true?',
-  isTrue: 'Yes, it is',
+  mayBeOutdated: 'Written before the run was changed. Is it still true?',
+  confirm: 'Yes, it is',
   confirmed: 'It counts as true of this run.',
   stop: 'Stop {number}',
-  asks: 'asks',
+  hasQuestion: 'asks',
   hasNote: 'with a note',
-  follows: 'follows its event',
-  never: 'never in this run',
+  followsEvent: 'follows its event',
+  notReached: 'never in this run',
   goThere: 'Go there',
   goToStop: 'Go to stop {number}',
   edit: 'Edit',
@@ -35,15 +35,15 @@ export const strings = defineStrings('demo', {
   moveHere: 'Move here',
   moveStop: 'Move stop {number} to where the playhead is',
   earlier: 'Earlier',
-  sayEarlier: 'Say stop {number} earlier, in the place of the one before',
+  moveEarlier: 'Say stop {number} earlier, in the place of the one before',
   later: 'Later',
-  sayLater: 'Say stop {number} later, in the place of the one after',
+  moveLater: 'Say stop {number} later, in the place of the one after',
   delete: 'Delete',
   deleteStop: 'Delete stop {number}',
 
-  // The form.
+  // Stop form
   newStop: 'A new stop at {time}',
-  anotherStop: 'A new stop',
+  newStopWithoutTime: 'A new stop',
   editedStop: 'Stop {number}',
   when: 'When',
   atTime: 'At {time}',
@@ -54,7 +54,7 @@ export const strings = defineStrings('demo', {
   askHint: 'Leave it empty to ask nothing.',
   answers: 'Answers',
   answer: 'Answer {letter}',
-  isRight: 'Answer {letter} is right',
+  markCorrect: 'Answer {letter} is right',
   right: 'right',
   because: 'Why it is so',
   becauseHint: 'Told after the answer.',
@@ -64,23 +64,23 @@ export const strings = defineStrings('demo', {
   save: 'Save the stop',
   discard: 'Discard',
 
-  // What is wrong in it.
+  // Validation errors
   noText: 'Write what is said here.',
-  fewAnswers: 'A question needs two answers at least.',
-  sameAnswers: 'Two of the answers are the same.',
-  noneRight: 'Mark the answer that is right.',
-  takes: 'It takes {expected}.',
+  tooFewAnswers: 'A question needs two answers at least.',
+  duplicateAnswers: 'Two of the answers are the same.',
+  noCorrectAnswer: 'Mark the answer that is right.',
+  invalidValue: 'It takes {expected}.',
 
-  // What was done.
+  // Confirmations
   added: 'The stop is added.',
   saved: 'The stop is saved.',
   moved: 'The stop is at {time} now.',
-  exchanged: 'Stops {one} and {other} have changed places.',
+  swapped: 'Stops {one} and {other} have changed places.',
   deleted: 'The stop is deleted.',
   discarded: 'What you wrote is discarded.',
 
-  // Taking it along.
-  give: 'Save it and give it',
+  // Export
+  exportTitle: 'Save it and give it',
   opensAtBeginning:
     'Link, code and file open at the beginning. After the last stop, and the last thing that happens, the run hurries to its end.',
   tooLongForCode:
@@ -89,7 +89,7 @@ export const strings = defineStrings('demo', {
     'Too long for a QR code that the last row can read: the address has {bytes} bytes, {most} fit. Give the link, or show a code of the run without its stops.',
   showCode: 'Show the QR code',
   saveFile: 'Save as a scenario file',
-  giveIt: 'Give it: open the speaker window',
-  aboutGiving:
+  present: 'Give it: open the speaker window',
+  presentHint:
     'This page becomes the audience’s and goes to the beginning, with no question answered. Your notes are in the other window.',
 })

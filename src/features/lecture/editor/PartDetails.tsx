@@ -10,7 +10,7 @@ import { type PartItem, updatePart } from './editor-store.ts'
 import { useExpandedPart, collapsePart, withPartSource } from './expand-part.ts'
 import { strings } from './strings.ts'
 import { createRewoundWorkspace } from '../../../ui/state/workspace-helpers.ts'
-import { prepare } from '../../stop-editor/store.ts'
+import { showStopEditor } from '../../stop-editor/store.ts'
 import { markSaved } from '../../saved-work/unsaved-changes.ts'
 import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
@@ -36,7 +36,7 @@ export function PartDetails({ item, title, onCollapse }: PartDetailsProps) {
     <div data-unfolded className="mt-2 border-t border-line px-2 pt-3">
       {workspace ? (
         <WorkspaceContext value={workspace}>
-          <StopList isAlone />
+          <StopList isStandalone />
           <StopRange item={item} />
           <ExerciseEditor item={item} />
         </WorkspaceContext>
@@ -117,5 +117,5 @@ async function editOnStage({ key, part }: PartItem, title: string, opener: Works
     ]
     return { ...workspace, notice: { text: strings.editingOnStage({ title }), actions } }
   })
-  prepare()
+  showStopEditor()
 }

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
-import { editStop, isWriting } from '../../stop-editor/store.ts'
+import { editStop, hasStopDrafts } from '../../stop-editor/store.ts'
 import { listStops } from '../../stop-editor/stops.ts'
 import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
@@ -60,7 +60,7 @@ export async function commitStopEdits(): Promise<boolean> {
   }
   for (const form of document.querySelectorAll<HTMLFormElement>('[data-unfolded] form')) form.requestSubmit()
   await pendingSync
-  return !workspace || !isWriting(workspace.player)
+  return !workspace || !hasStopDrafts(workspace.player)
 }
 
 /** Writes each edit of the run back to the part. Undoing all edits restores the part's original source. */
