@@ -7,7 +7,7 @@ import { saveLastSlot, loadLastSlot, loadPresentation } from './features/saved-w
 import { readEmbeddedLink } from './features/saved-work/offline/embedded-link.ts'
 import { verifySharedRun, showOpenError } from './features/share/open-link.ts'
 import { openRunOrLectureLink } from './features/lecture/open-any-link.ts'
-import { isTraceLink } from './features/trace-viewer/store.ts'
+import { isTraceLink } from './features/trace-viewer/trace-store.ts'
 import { visitedFlag } from './features/onboarding/visited.ts'
 import { openWorkshop } from './features/workshop/enter.ts'
 import { workshopAddress } from './features/workshop/address.ts'
@@ -24,7 +24,8 @@ async function openAddress(): Promise<Workspace> {
   mendAddress()
   const { hash } = location
   const isTraced = isTraceLink(hash)
-  if (isTraced) void import('./features/trace-viewer/take.ts').then(({ takeTraceLink }) => takeTraceLink(hash))
+  if (isTraced)
+    void import('./features/trace-viewer/open-trace.ts').then(({ openTraceLink: takeTraceLink }) => takeTraceLink(hash))
   const left = await openLeft()
   if (left) return left
   const query = new URLSearchParams(location.search)

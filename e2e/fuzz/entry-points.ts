@@ -11,7 +11,7 @@ import { isLectureFile, isWorkspaceOrScenario } from '../../src/features/saved-w
 import { openNamedRecord, openFileContent } from '../../src/features/saved-work/deserialize.ts'
 import { serializeWorkspace } from '../../src/features/saved-work/serialize.ts'
 import { parseLectureRecords, parseNamedRecords } from '../../src/features/saved-work/records.ts'
-import { isTraceLink } from '../../src/features/trace-viewer/store.ts'
+import { isTraceLink } from '../../src/features/trace-viewer/trace-store.ts'
 import { checkCommand } from '../../src/cli/check-command.ts'
 import { simCommand } from '../../src/cli/sim-command.ts'
 import { linkCommand } from '../../src/cli/link-command.ts'

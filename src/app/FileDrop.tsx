@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { usePlayer, useOpener } from '../ui/state/usePlayer.ts'
 import { CloseContext } from '../ui/components/error-boundary/ErrorBoundary.tsx'
-import { closeTrace, useTrace } from '../features/trace-viewer/store.ts'
+import { closeTrace, useOpenTrace } from '../features/trace-viewer/trace-store.ts'
 import { closeHistories, useHistoryChecker } from '../features/history-checker/store.ts'
 import { strings } from '../features/history-checker/strings.ts'
 import { openFiles } from './open-files.ts'
@@ -15,7 +15,7 @@ const TraceView = lazyComponent(() => import('../features/trace-viewer/TraceView
 export function FileDrop() {
   const player = usePlayer()
   const isOpen = useHistoryChecker(({ opened }) => opened !== null)
-  const isTraced = useTrace(({ open }) => open !== null)
+  const isTraced = useOpenTrace(({ open }) => open !== null)
   const opener = useOpener()
   const isDragging = useDroppedFiles(useStableCallback((files) => void openFiles(files, opener)))
   useEffect(() => {

@@ -6,7 +6,7 @@ import { strings } from '../features/history-checker/strings.ts'
 import { getUrlsFromLab } from '../features/book/urls.ts'
 import { isChapterFile, openChapterFile } from '../features/book/custom/storage.ts'
 import { showOpenError } from '../features/share/open-link.ts'
-import { closeTrace } from '../features/trace-viewer/store.ts'
+import { closeTrace } from '../features/trace-viewer/trace-store.ts'
 import { isLectureFile, isWorkspaceOrScenario } from '../features/saved-work/workspace-file.ts'
 
 /**
@@ -18,7 +18,7 @@ export async function openFiles(files: readonly File[], opener: WorkspaceOpener)
   // What is said of it stands on the page, which the library covers.
   openDrawer(null)
   const works = await Promise.all(files.map(workIn))
-  const { isTrace, takeTraces } = await import('../features/trace-viewer/take.ts')
+  const { isTraceFile: isTrace, openTraceFiles: takeTraces } = await import('../features/trace-viewer/open-trace.ts')
   const traces = await Promise.all(files.map(isTrace))
   const [first] = files
   const [work] = works

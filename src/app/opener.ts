@@ -1,5 +1,5 @@
 import { useUi } from '../ui/state/ui-store.ts'
-import { isTraceLink } from '../features/trace-viewer/store.ts'
+import { isTraceLink } from '../features/trace-viewer/trace-store.ts'
 import { openPreset, type WorkspaceOpener, type Workspace } from '../ui/state/workspace.ts'
 import { verifySharedRun, showOpenError } from '../features/share/open-link.ts'
 import { openRunOrLectureLink } from '../features/lecture/open-any-link.ts'
@@ -25,7 +25,7 @@ export function openerOf(present: Workspace, put: (work: Workspace) => void): Wo
   const opener: WorkspaceOpener = {
     link: async (text, how) => {
       if (!isTraceLink(text)) return open(() => openRunOrLectureLink(text), how)
-      const { takeTraceLink } = await import('../features/trace-viewer/take.ts')
+      const { openTraceLink: takeTraceLink } = await import('../features/trace-viewer/open-trace.ts')
       await takeTraceLink(text)
     },
     preset: (id, variant) => open(() => openPreset(id, variant)),

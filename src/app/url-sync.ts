@@ -4,7 +4,7 @@ import { useLecturePosition } from '../ui/state/lecture-position.ts'
 import { useSavedWork } from '../features/saved-work/saved-work-store.ts'
 import { isEventInEditor } from '../ui/browser/is-event-in-editor.ts'
 import type { WorkspaceOpener, Workspace } from '../ui/state/workspace.ts'
-import { useTrace } from '../features/trace-viewer/store.ts'
+import { useOpenTrace } from '../features/trace-viewer/trace-store.ts'
 import { createUncheckedLink, createWorkspaceLink } from '../features/share/workspace-link.ts'
 import { markOwnHistoryState } from '../features/share/open-link.ts'
 
@@ -43,7 +43,7 @@ export function syncUrl(work: Workspace): () => void {
   place = history.state
   const write = async () => {
     // A trace over the run may have come by this address.
-    if (useTrace.getState().open) return
+    if (useOpenTrace.getState().open) return
     const link = await nameOf(work)
     // After Back the address names what is about to be opened.
     if (link === undefined || isStopped || history.state !== place) return
@@ -64,7 +64,7 @@ export function syncUrl(work: Workspace): () => void {
   }
   const stops = [
     work.player.subscribe(onChange),
-    useTrace.subscribe(onChange),
+    useOpenTrace.subscribe(onChange),
     // Whoever leaves a lecture is not to come back to it by a reload.
     useLecturePosition.subscribe(({ lecture }, before) => {
       if (lecture !== before.lecture) onChange()

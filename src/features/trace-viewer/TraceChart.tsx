@@ -4,64 +4,65 @@ import { strings } from './strings.ts'
 
 interface TraceChartProps {
   readonly log: ShivizLog
-  /** Whether the edge between two events stands for a path through hidden hosts. */
+  /** Returns true if the edge between two events stands for a path through hidden hosts. */
   readonly isIndirect: (sender: LogEvent, receiver: LogEvent) => boolean
   readonly selected: LogEvent | undefined
-  readonly isFound: (event: LogEvent) => boolean
+  readonly isMatch: (event: LogEvent) => boolean
   readonly onSelect: (event: LogEvent) => void
 }
 
 const columnPx = 32
 const rowPx = 88
 const leftPx = 140
-/** What is drawn beyond both edges, so that nothing is missing while it moves. */
-const marginPx = 600
+/** Extra area rendered beyond the viewport, so that scrolling shows no gaps. */
+const overscanPx = 600
 
 const xOf = ({ depth }: LogEvent) => leftPx + columnPx * (depth + 0.5)
-const yIn = (rows: ReadonlyMap<string, number>, { host }: LogEvent) => rowPx * ((rows.get(host) ?? 0) + 0.5)
-const isWithin = (px: number, from: number, length: number) => px >= from - marginPx && px <= from + length + marginPx
+const getEventY = (rows: ReadonlyMap<string, number>, { host }: LogEvent) => rowPx * ((rows.get(host) ?? 0) + 0.5)
+const isWithin = (px: number, from: number, length: number) =>
+  px >= from - overscanPx && px <= from + length + overscanPx
 
-/** What tells it from all others. */
-export const nameOf = ({ host, clock }: LogEvent): string => `${clock[host]} ${host}`
+/** Returns a unique key for an event: its host's own clock entry and the host name. */
+export const getLogEventKey = ({ host, clock }: LogEvent): string => `${clock[host]} ${host}`
 
-/** A lane for each host; only clocks tell an order, so what stands right of something may have followed it, and never led to it. */
-export function TraceChart({ log, isIndirect, selected, isFound, onSelect }: TraceChartProps) {
+/** Draws a ShiViz log with one lane per host. Events are ordered by vector clock, causes left of effects. */
+export function TraceChart({ log, isIndirect, selected, isMatch, onSelect }: TraceChartProps) {
   const { hosts, events } = log
   const rows = useMemo(() => new Map(hosts.map((host, row) => [host, row])), [hosts])
-  const frame = useRef<HTMLElement>(null)
+  const paneRef = useRef<HTMLElement>(null)
   const [view, setView] = useState({ left: 0, top: 0, width: 2000, height: 1200 })
-  const look = () => {
-    const { scrollLeft = 0, scrollTop = 0, clientWidth = 2000, clientHeight = 1200 } = frame.current ?? {}
+  const syncView = () => {
+    const { scrollLeft = 0, scrollTop = 0, clientWidth = 2000, clientHeight = 1200 } = paneRef.current ?? {}
     setView({ left: scrollLeft, top: scrollTop, width: clientWidth, height: clientHeight })
   }
   useLayoutEffect(() => {
-    const { current } = frame
+    const { current } = paneRef
     if (!selected || !current) return
     const x = xOf(selected)
-    const isSeen = x > current.scrollLeft + leftPx && x < current.scrollLeft + current.clientWidth - columnPx
-    if (!isSeen) current.scrollLeft = x - current.clientWidth / 2
-    const y = yIn(rows, selected)
-    const isInSight = y > current.scrollTop && y < current.scrollTop + current.clientHeight
-    if (!isInSight) current.scrollTop = y - current.clientHeight / 2
+    const isXVisible = x > current.scrollLeft + leftPx && x < current.scrollLeft + current.clientWidth - columnPx
+    if (!isXVisible) current.scrollLeft = x - current.clientWidth / 2
+    const y = getEventY(rows, selected)
+    const isYVisible = y > current.scrollTop && y < current.scrollTop + current.clientHeight
+    if (!isYVisible) current.scrollTop = y - current.clientHeight / 2
   }, [rows, selected])
-  const yOf = (event: LogEvent) => yIn(rows, event)
-  const width = leftPx + columnPx * (events.reduce((most, { depth }) => Math.max(most, depth), 0) + 2)
+  const yOf = (event: LogEvent) => getEventY(rows, event)
+  const width = leftPx + columnPx * (events.reduce((max, { depth }) => Math.max(max, depth), 0) + 2)
   const height = rowPx * hosts.length
   const isNear = (event: LogEvent) =>
     isWithin(xOf(event), view.left, view.width) && isWithin(yOf(event), view.top, view.height)
-  const concerns = (event: LogEvent) =>
+  const isRelated = (event: LogEvent) =>
     !selected || event === selected || happensBefore(event, selected) || happensBefore(selected, event)
-  const shown = events.filter(isNear)
+  const visible = events.filter(isNear)
   const lanes = hosts
     .map((host, row) => ({ host, row }))
     .filter(({ row }) => isWithin(rowPx * (row + 0.5), view.top, view.height))
   return (
     <section
-      ref={frame}
+      ref={paneRef}
       aria-label={strings.chart()}
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reached by keyboard
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}
-      onScroll={look}
+      onScroll={syncView}
       className="relative min-h-0 flex-1 overflow-auto outline-offset-[-3px]"
     >
       <div className="relative" style={{ width, height }}>
@@ -76,14 +77,14 @@ export function TraceChart({ log, isIndirect, selected, isFound, onSelect }: Tra
               className="stroke-border"
             />
           ))}
-          {shown.flatMap((event) =>
-            event.from.map((place) => {
-              const sender = events[place]
-              const isFaint = !sender || !concerns(event) || !concerns(sender)
+          {visible.flatMap((event) =>
+            event.from.map((index) => {
+              const sender = events[index]
+              const isFaint = !sender || !isRelated(event) || !isRelated(sender)
               return (
                 sender && (
                   <line
-                    key={`${place} ${nameOf(event)}`}
+                    key={`${index} ${getLogEventKey(event)}`}
                     x1={xOf(sender)}
                     y1={yOf(sender)}
                     x2={xOf(event)}
@@ -97,9 +98,9 @@ export function TraceChart({ log, isIndirect, selected, isFound, onSelect }: Tra
             }),
           )}
         </svg>
-        {shown.map((event) => (
+        {visible.map((event) => (
           <button
-            key={nameOf(event)}
+            key={getLogEventKey(event)}
             type="button"
             aria-label={strings.eventOf({ host: event.host, text: event.text })}
             aria-pressed={event === selected}
@@ -109,8 +110,8 @@ export function TraceChart({ log, isIndirect, selected, isFound, onSelect }: Tra
             className="absolute flex h-11 items-center justify-center"
           >
             <span
-              className={`rounded-full border-2 ${concerns(event) ? 'border-ink' : 'border-border'} ${
-                isFound(event) ? 'bg-ink' : 'bg-bg'
+              className={`rounded-full border-2 ${isRelated(event) ? 'border-ink' : 'border-border'} ${
+                isMatch(event) ? 'bg-ink' : 'bg-bg'
               } ${event === selected ? 'size-5 border-4' : 'size-3'}`}
             />
           </button>

@@ -7,9 +7,9 @@ import { Collapsible } from '../../ui/components/Collapsible.tsx'
 import { downloadText } from '../../ui/browser/download.ts'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { NoticeBar } from '../../ui/notifications/NoticeBar.tsx'
-import { strings as saysShare } from '../share/strings.ts'
-import { closeTrace, useTrace, type OpenTrace } from './store.ts'
-import { nameOf, TraceChart } from './TraceChart.tsx'
+import { strings as shareStrings } from '../share/strings.ts'
+import { closeTrace, useOpenTrace, type OpenTrace } from './trace-store.ts'
+import { getLogEventKey, TraceChart } from './TraceChart.tsx'
 import { strings } from './strings.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { encodeTraceLink } from '../../runtime/share-link/trace-link.ts'
@@ -17,45 +17,43 @@ import { LongTaskProgress } from '../../ui/components/LongTaskProgress.tsx'
 import { LinkBox } from '../share/LinkBox.tsx'
 import { ToastBar } from '../../ui/notifications/ToastBar.tsx'
 
-/** More would slow the page down; whoever looks for one types another letter. */
-const listedMost = 200
+/** Maximum number of events listed. A longer list would slow the page down; users can narrow the search instead. */
+const MAX_LISTED = 200
 
-/** A log of somebody's own, to look at. */
 export function TraceView() {
-  const open = useTrace((state) => state.open)
-  return open && <Trace open={open} />
+  const open = useOpenTrace((state) => state.open)
+  return open && <TraceDialog open={open} />
 }
 
-/** The user's choices, which do not carry over to another trace. */
-interface Choices {
-  readonly of: OpenTrace
+/** The hidden hosts and the selected event. They do not carry over to another trace. */
+interface ViewState {
+  readonly trace: OpenTrace
   readonly hidden: ReadonlySet<string>
-  /** The name of the selected event. */
-  readonly selectedName?: string
+  readonly selectedKey?: string
 }
 
 const NO_HOSTS: ReadonlySet<string> = new Set()
 
-function Trace({ open }: { open: OpenTrace }) {
-  const { name, log: whole, isSent = false, skipped = [] } = open
+function TraceDialog({ open }: { open: OpenTrace }) {
+  const { name, log: fullLog, isFromLink = false, skipped = [] } = open
   const [query, setQuery] = useState('')
-  const [stored, setChoices] = useState<Choices>()
-  const choices: Choices = stored?.of === open ? stored : { of: open, hidden: NO_HOSTS }
-  const { hidden, selectedName } = choices
-  const log = useMemo(() => hideHosts(whole, hidden), [whole, hidden])
-  const messages = useMemo(() => edgesOf(whole), [whole])
-  const selected = log.events.find((event) => nameOf(event) === selectedName)
-  const setSelected = (event: LogEvent) => setChoices({ ...choices, selectedName: nameOf(event) })
+  const [stored, setViewState] = useState<ViewState>()
+  const viewState: ViewState = stored?.trace === open ? stored : { trace: open, hidden: NO_HOSTS }
+  const { hidden, selectedKey } = viewState
+  const log = useMemo(() => hideHosts(fullLog, hidden), [fullLog, hidden])
+  const messages = useMemo(() => getEdgeKeys(fullLog), [fullLog])
+  const selected = log.events.find((event) => getLogEventKey(event) === selectedKey)
+  const setSelected = (event: LogEvent) => setViewState({ ...viewState, selectedKey: getLogEventKey(event) })
   const showHosts = (hosts: readonly string[]) =>
-    setChoices({ ...choices, hidden: new Set(whole.hosts.filter((host) => !hosts.includes(host))) })
-  const sought = query.trim().toLowerCase()
-  const isFound = ({ host, text }: LogEvent) => sought !== '' && `${host} ${text}`.toLowerCase().includes(sought)
-  const listed = sought === '' ? log.events : log.events.filter(isFound)
+    setViewState({ ...viewState, hidden: new Set(fullLog.hosts.filter((host) => !hosts.includes(host))) })
+  const term = query.trim().toLowerCase()
+  const isMatch = ({ host, text }: LogEvent) => term !== '' && `${host} ${text}`.toLowerCase().includes(term)
+  const listed = term === '' ? log.events : log.events.filter(isMatch)
   return (
     <FullPageDialog
       label={strings.traceOf({ file: name })}
       title={name}
-      subtitle={isSent ? `${saysShare.fromLink()} · ${sizeText(whole)}` : sizeText(whole)}
+      subtitle={isFromLink ? `${shareStrings.fromLink()} · ${describeLogSize(fullLog)}` : describeLogSize(fullLog)}
       onClose={closeTrace}
       actions={
         <Button variant="filled" className="text-14" aria-keyshortcuts="Escape" onClick={closeTrace}>
@@ -66,29 +64,29 @@ function Trace({ open }: { open: OpenTrace }) {
       <div className="flex min-h-0 flex-1 flex-col laptop:flex-row">
         <TraceChart
           log={log}
-          isIndirect={(sender, receiver) => !messages.has(edgeName(sender, receiver))}
+          isIndirect={(sender, receiver) => !messages.has(getEdgeKey(sender, receiver))}
           selected={selected}
-          isFound={isFound}
+          isMatch={isMatch}
           onSelect={setSelected}
         />
         <aside className="flex min-h-0 shrink-0 flex-col overflow-y-auto border-line bg-panel p-4 max-laptop:h-1/2 max-laptop:border-t laptop:w-90 laptop:border-s">
           {skipped.length > 0 && (
             <p className="mb-2 text-14 [overflow-wrap:anywhere]">{strings.skipped({ files: skipped.join(', ') })}</p>
           )}
-          <PassOn {...open} />
-          <Collapsible id="hosts" title={strings.shownHosts({ shown: log.hosts.length, count: whole.hosts.length })}>
+          <ShareTrace {...open} />
+          <Collapsible id="hosts" title={strings.shownHosts({ shown: log.hosts.length, count: fullLog.hosts.length })}>
             <div className="max-h-56 overflow-y-auto [overflow-wrap:anywhere]">
               <CheckboxGroup
                 label={strings.hostsToShow()}
                 isLabelHidden
-                options={whole.hosts.map((host) => ({ value: host, label: host }))}
+                options={fullLog.hosts.map((host) => ({ value: host, label: host }))}
                 selected={log.hosts}
                 onChange={showHosts}
               />
             </div>
           </Collapsible>
           {hidden.size > 0 && <p className="mb-2 text-14 text-muted">{strings.hiddenHosts()}</p>}
-          <Chosen event={selected} open={{ ...open, log }} />
+          <EventDetails event={selected} open={{ ...open, log }} />
           <input
             type="search"
             aria-label={strings.search()}
@@ -98,13 +96,13 @@ function Trace({ open }: { open: OpenTrace }) {
             className="mt-3 min-h-11 shrink-0 rounded-cell border-[1.5px] border-border bg-bg px-3 text-16"
           />
           <output className="py-1 text-14 text-muted">
-            {listed.length > listedMost
-              ? strings.firstOf({ shown: listedMost, count: listed.length })
+            {listed.length > MAX_LISTED
+              ? strings.firstOf({ shown: MAX_LISTED, count: listed.length })
               : strings.found({ count: listed.length })}
           </output>
           <ul aria-label={strings.events()} className="min-h-33 flex-1 overflow-y-auto">
-            {listed.slice(0, listedMost).map((event) => (
-              <li key={nameOf(event)}>
+            {listed.slice(0, MAX_LISTED).map((event) => (
+              <li key={getLogEventKey(event)}>
                 <Button
                   variant="bare"
                   aria-pressed={event === selected}
@@ -125,13 +123,13 @@ function Trace({ open }: { open: OpenTrace }) {
   )
 }
 
-const edgeName = (sender: LogEvent, receiver: LogEvent): string => `${nameOf(sender)}\n${nameOf(receiver)}`
+const getEdgeKey = (sender: LogEvent, receiver: LogEvent): string =>
+  `${getLogEventKey(sender)}\n${getLogEventKey(receiver)}`
 
-const edgesOf = ({ events }: ShivizLog): ReadonlySet<string> =>
-  new Set(events.flatMap((event) => event.from.map((place) => edgeName(events[place] ?? event, event))))
+const getEdgeKeys = ({ events }: ShivizLog): ReadonlySet<string> =>
+  new Set(events.flatMap((event) => event.from.map((index) => getEdgeKey(events[index] ?? event, event))))
 
-/** What the clocks tell of one event. */
-function Chosen({ event, open }: { event: LogEvent | undefined; open: OpenTrace }) {
+function EventDetails({ event, open }: { event: LogEvent | undefined; open: OpenTrace }) {
   const { log, files } = open
   if (!event) return <p className="text-14 text-muted">{strings.choose()}</p>
   const file = files?.[event.file ?? -1]
@@ -148,38 +146,36 @@ function Chosen({ event, open }: { event: LogEvent | undefined; open: OpenTrace 
       <ul className="mt-2 text-16">
         <li>{strings.before({ count: before })}</li>
         <li>{strings.after({ count: after })}</li>
-        <li>{strings.apart({ count: log.events.length - before - after - 1 })}</li>
+        <li>{strings.concurrent({ count: log.events.length - before - after - 1 })}</li>
       </ul>
     </div>
   )
 }
 
-function sizeText({ events, hosts, skipped: unread }: ShivizLog): string {
+function describeLogSize({ events, hosts, skipped }: ShivizLog): string {
   const size = strings.eventsOfHosts({ count: events.length, hosts: strings.hosts({ count: hosts.length }) })
-  return unread.length === 0 ? size : `${size} · ${strings.leftOut({ count: unread.length })}`
+  return skipped.length === 0 ? size : `${size} · ${strings.linesSkipped({ count: skipped.length })}`
 }
 
-/** As ShiViz reads it, and this page again. */
-const textOf = ({ events }: ShivizLog) =>
+const toShivizText = ({ events }: ShivizLog) =>
   [
     String.raw`^(?<host>.*?) (?<clock>{.*})\n(?<event>.*)`,
     '',
     ...events.flatMap(({ host, clock, text }) => [`${host} ${JSON.stringify(clock)}`, text]),
   ].join('\n')
 
-/** The whole trace as a link, or as a file where it is too large for one. */
-function PassOn({ name, log }: OpenTrace) {
+function ShareTrace({ name, log }: OpenTrace) {
   const [link, setLink] = useState<string | null>()
   return (
     <div className="pb-1">
       <div className="mb-2 flex flex-wrap gap-2">
-        <Button variant="outline" className="text-14" onClick={() => setLink(linkTo(name, log) ?? null)}>
+        <Button variant="outline" className="text-14" onClick={() => setLink(tryEncodeLink(name, log) ?? null)}>
           {strings.makeLink()}
         </Button>
         <Button
           variant="outline"
           className="text-14"
-          onClick={() => downloadText(`${name}.shiviz.log`, textOf(log), 'text/plain')}
+          onClick={() => downloadText(`${name}.shiviz.log`, toShivizText(log), 'text/plain')}
         >
           {strings.save()}
         </Button>
@@ -190,8 +186,7 @@ function PassOn({ name, log }: OpenTrace) {
   )
 }
 
-/** Undefined for what is too large for any link. */
-function linkTo(name: string, { events }: ShivizLog): string | undefined {
+function tryEncodeLink(name: string, { events }: ShivizLog): string | undefined {
   try {
     return encodeTraceLink({ name, events })
   } catch (error) {

@@ -4,14 +4,14 @@ export const strings = defineStrings('trace', {
   traceOf: 'Trace of {file}',
   eventsOfHosts: { one: '{count} event of {hosts}', other: '{count} events of {hosts}' },
   hosts: { one: '{count} host', other: '{count} hosts' },
-  someUnread: {
+  unreadableLines: {
     one: '{file}, line {line}: {why}. Without that line the rest can be looked at.',
     other:
       '{count} lines cannot be read, the first is {file}, line {line}: {why}. Without them the rest can be looked at.',
   },
   skip: { one: 'Leave it out', other: 'Leave them out' },
-  leftOut: { one: '{count} line left out', other: '{count} lines left out' },
-  nothingRead: '{file} has no line with a vector clock that can be read.',
+  linesSkipped: { one: '{count} line left out', other: '{count} lines left out' },
+  noReadableLines: '{file} has no line with a vector clock that can be read.',
   skipped: 'Skipped, because no vector clocks were found: {files}',
   eventAt: 'the event of {host} ({place})',
   clockCycle:
@@ -25,9 +25,9 @@ export const strings = defineStrings('trace', {
   reading: 'Reading {file} …',
   patternTooSlow:
     'The pattern in the first line of {file} found no end within {seconds} seconds. A simpler one may do.',
-  manyRuns:
+  tooManyRuns:
     '{file} holds {many} runs, and the page opens files of at most {most}. Put the one that you want into a file of its own.',
-  crowded:
+  tooManyClockEntries:
     '{file} has {counts} counts in its clocks, and the page holds {most}. Look at a part of it: fewer hosts, or fewer events.',
   search: 'Find events',
   found: { one: '{count} event', other: '{count} events' },
@@ -42,7 +42,7 @@ export const strings = defineStrings('trace', {
     one: '{count} event may have been influenced by it',
     other: '{count} events may have been influenced by it',
   },
-  apart: {
+  concurrent: {
     one: '{count} event is concurrent with it',
     other: '{count} events are concurrent with it',
   },
@@ -50,7 +50,7 @@ export const strings = defineStrings('trace', {
   whichRun: '{file} holds {count} runs. Which one do you want to see?',
   save: 'Save for ShiViz',
   makeLink: 'Link to this trace',
-  brokeOff: 'Reading {file} broke off: it may need more memory than the browser gives.',
+  parseFailed: 'Reading {file} broke off: it may need more memory than the browser gives.',
   tooLarge: 'This trace is too large for a link. Save it as a file, and pass that on.',
   backToTheRun: 'Back to the run',
 })

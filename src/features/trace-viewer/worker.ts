@@ -10,50 +10,50 @@ import {
 import { findClockConflict, type ClockConflict } from '../../core/history-formats/vector-clocks.ts'
 import { decodeTraceLink } from '../../runtime/share-link/trace-link.ts'
 
-export interface TracedRun {
-  /** Missing where the files are one run. */
+export interface ParsedTrace {
+  /** The name of the run. Absent if the files contain a single run. */
   readonly name?: string
   readonly log: ShivizLog
-  /** The log cannot be shown, because its clocks are impossible. */
+  /** Set if the vector clocks are inconsistent, in which case the log cannot be shown. */
   readonly conflict?: ClockConflict | undefined
 }
 
-/** The texts of files, or a link from # on. */
-export type Given = readonly string[] | string
-export interface Answer {
-  readonly runs: readonly TracedRun[]
-  /** In all clocks, where that is more than the page holds. */
-  readonly counts?: number
-  /** Of runs in one file, where that is more than anybody chooses from. */
-  readonly many?: number
+/** The contents of log files, or a link's fragment including `#`. */
+export type TraceSource = readonly string[] | string
+export interface TraceParseResult {
+  readonly runs: readonly ParsedTrace[]
+  /** Total number of vector clock entries. Set only if it exceeds the limit. */
+  readonly clockEntries?: number
+  /** Number of runs in one file. Set only if it exceeds the limit. */
+  readonly runCount?: number
 }
 
-/** Throws a `LinkError` for what is no link to a trace. */
-function read(given: Given): Answer {
-  const many = typeof given === 'string' ? 1 : Math.max(...given.map((text) => splitShivizRuns(text).length))
-  if (many > inputLimits.shortListItems) return { runs: [], many }
-  const runs = typeof given === 'string' ? [runIn(given)] : runsOf(given)
-  const counts = runs.reduce((sum, { log }) => sum + countClockEntries(log.events), 0)
-  if (counts > inputLimits.vectorClockEntries) return { runs: [], counts }
+/** Throws `LinkError` if `source` is a string that is not a valid trace link. */
+function parseTraces(source: TraceSource): TraceParseResult {
+  const runCount = typeof source === 'string' ? 1 : Math.max(...source.map((text) => splitShivizRuns(text).length))
+  if (runCount > inputLimits.shortListItems) return { runs: [], runCount }
+  const runs = typeof source === 'string' ? [parseLink(source)] : parseFiles(source)
+  const clockEntries = runs.reduce((sum, { log }) => sum + countClockEntries(log.events), 0)
+  if (clockEntries > inputLimits.vectorClockEntries) return { runs: [], clockEntries }
   return { runs: runs.map((run) => ({ ...run, conflict: findClockConflict(run.log.events) })) }
 }
 
-function runIn(link: string): TracedRun {
+function parseLink(link: string): ParsedTrace {
   const { name, events } = decodeTraceLink(link)
   return { name, log: { ...linkLogEvents(events), skipped: [] } }
 }
 
-/** All runs of the files; of several files those of one name are one. */
-function runsOf(texts: readonly string[]): readonly TracedRun[] {
+/** Returns all runs in the files. Runs with the same name in different files are merged. */
+function parseFiles(texts: readonly string[]): readonly ParsedTrace[] {
   const runs = texts.map(splitShivizRuns)
-  const names = [...new Set(runs.flatMap((all) => all.map(({ name }) => name)))]
+  const names = [...new Set(runs.flatMap((fileRuns) => fileRuns.map(({ name }) => name)))]
   if (names.length < 2) return [{ log: mergeShivizLogs(texts) }]
   return names.map((name) => ({
     name,
-    log: mergeShivizLogs(runs.map((all) => all.find((run) => run.name === name)?.text ?? '')),
+    log: mergeShivizLogs(runs.map((fileRuns) => fileRuns.find((run) => run.name === name)?.text ?? '')),
   }))
 }
 
-export type Read = typeof read
+export type TraceWorkerApi = typeof parseTraces
 
-expose(read)
+expose(parseTraces)

@@ -1,0 +1,139 @@
+import { inputLimits } from '../../core/engine/input-limits.ts'
+import { isShivizLog, type LogEvent } from '../../core/history-formats/read-shiviz.ts'
+import { parseShivizPattern } from '../../core/history-formats/shiviz-pattern.ts'
+import type { ClockConflict } from '../../core/history-formats/vector-clocks.ts'
+import { isAbortError, runLongTask } from '../../ui/state/long-task.ts'
+import { useUi } from '../../ui/state/ui-store.ts'
+import { closeHistories } from '../history-checker/store.ts'
+import { translate } from '../../lib/i18n.ts'
+import { useOpenTrace, type OpenTrace } from './trace-store.ts'
+import type { TraceSource, ParsedTrace, TraceParseResult, TraceWorkerApi } from './worker.ts'
+import { strings } from './strings.ts'
+import { createWorkerClient } from '../../ui/browser/worker-client.ts'
+
+/** Time limit for parsing with a file's own regular expression, which may backtrack catastrophically. */
+const PATTERN_TIMEOUT_SECONDS = 20
+
+export async function isTraceFile(file: File): Promise<boolean> {
+  const head = await file
+    .slice(0, 20_000)
+    .text()
+    .catch(() => '')
+  return isShivizLog(head) && file.size <= inputLimits.logFileBytes
+}
+
+/** Merges ShiViz log files, such as one per process, and opens them. Asks before skipping unreadable lines. */
+export async function openTraceFiles(files: readonly File[], skipped: readonly string[]): Promise<void> {
+  const names = files.map((file) => file.name)
+  const name = names.join(' + ')
+  const texts = await Promise.all(files.map((file) => file.text()))
+  const hasPattern = texts.some((text) => parseShivizPattern(text) !== undefined)
+  const runs = await loadRuns(texts, name, hasPattern ? 1000 * PATTERN_TIMEOUT_SECONDS : undefined)
+  const toTrace = (run: ParsedTrace): OpenTrace => ({
+    name: run.name === undefined ? name : `${name} · ${run.name}`,
+    log: run.log,
+    skipped,
+    ...(names.length > 1 && { files: names }),
+  })
+  const [first, ...rest] = runs
+  if (!first) return
+  if (rest.length === 0) validateAndShow(toTrace(first), first.conflict)
+  else {
+    useUi.getState().setNotice({
+      text: strings.whichRun({ file: name, count: runs.length }),
+      actions: runs.map((run) => ({
+        label: run.name ?? name,
+        onClick: () => validateAndShow(toTrace(run), run.conflict),
+      })),
+    })
+  }
+}
+
+/** Opens a trace from a link. If the link is damaged, only shows a notice. */
+export async function openTraceLink(link: string): Promise<void> {
+  for (const { name = '', log, conflict } of await loadRuns(link, strings.theLink()))
+    validateAndShow({ name, log, isFromLink: true }, conflict)
+}
+
+/** Parses `source`. Returns no runs if the user cancels, or on an error, which it reports in a notice. */
+async function loadRuns(source: TraceSource, name: string, timeoutMs?: number): Promise<readonly ParsedTrace[]> {
+  const fail = (text: string) => {
+    useUi.getState().setNotice({ text, actions: [] })
+    return []
+  }
+  try {
+    const { runs, clockEntries, runCount } = await parseInWorker(source, name, timeoutMs)
+    if (runCount !== undefined)
+      return fail(strings.tooManyRuns({ file: name, many: runCount, most: inputLimits.shortListItems }))
+    return clockEntries === undefined
+      ? runs
+      : fail(strings.tooManyClockEntries({ file: name, counts: clockEntries, most: inputLimits.vectorClockEntries }))
+  } catch (error) {
+    if (isAbortError(error)) return []
+    if (error instanceof Error && error.name === 'LinkError') return fail(translate(error.message))
+    const isTimeout = error instanceof DOMException && error.name === 'TimeoutError'
+    return fail(
+      isTimeout
+        ? strings.patternTooSlow({ file: name, seconds: PATTERN_TIMEOUT_SECONDS })
+        : strings.parseFailed({ file: name }),
+    )
+  }
+}
+
+function describeConflict(conflict: ClockConflict, { name, files }: OpenTrace): string {
+  const locate = ({ host, line, file }: LogEvent): string => {
+    const fileName = files?.[file ?? -1]
+    const place =
+      fileName === undefined ? strings.line({ number: line }) : strings.lineOf({ file: fileName, number: line })
+    return strings.eventAt({ host, place })
+  }
+  const events = { file: name, event: locate(conflict.event), cause: locate(conflict.cause) }
+  return conflict.kind === 'cycle'
+    ? strings.clockCycle(events)
+    : strings.clockDecrease({ ...events, host: conflict.host })
+}
+
+function validateAndShow(trace: OpenTrace, conflict: ClockConflict | undefined): void {
+  const { name, log, files = [] } = trace
+  const [first] = log.skipped
+  const { setNotice } = useUi.getState()
+  if (log.events.length === 0) setNotice({ text: strings.noReadableLines({ file: name }), actions: [] })
+  else if (conflict) setNotice({ text: describeConflict(conflict, trace), actions: [] })
+  else if (first) {
+    const count = log.skipped.length
+    const file = files[first.file ?? 0] ?? name
+    setNotice({
+      text: strings.unreadableLines({ file, line: first.line, why: translate(first.why), count }),
+      actions: [{ label: strings.skip({ count }), onClick: () => show(trace) }],
+    })
+  } else show(trace)
+}
+
+function show(trace: OpenTrace): void {
+  closeHistories()
+  useUi.setState({ drawer: null, menu: null, notice: null })
+  useOpenTrace.setState({ open: trace })
+}
+
+/**
+ * Parses in a worker, because an untrusted log may have a runaway pattern or millions of clock entries. Throws
+ * `AbortError` if the user cancels, and `TimeoutError` after `timeoutMs`.
+ */
+const parseInWorker = (source: TraceSource, name: string, timeoutMs?: number): Promise<TraceParseResult> =>
+  runLongTask(strings.reading({ file: name }), async (signal) => {
+    const { api, guard, terminate } = createWorkerClient<TraceWorkerApi>(
+      new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
+    )
+    signal.addEventListener('abort', terminate)
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const timeout = new Promise<never>((_, reject) => {
+      if (timeoutMs === undefined) return
+      timer = setTimeout(() => reject(new DOMException('Parsing timed out', 'TimeoutError')), timeoutMs)
+    })
+    try {
+      return await Promise.race([guard(api(source)), timeout])
+    } finally {
+      clearTimeout(timer)
+      terminate()
+    }
+  })

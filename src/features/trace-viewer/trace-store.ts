@@ -1,0 +1,20 @@
+import { create } from 'zustand'
+import type { ShivizLog } from '../../core/history-formats/read-shiviz.ts'
+
+/** A user-supplied log that is open in the trace viewer. */
+export interface OpenTrace {
+  readonly name: string
+  readonly log: ShivizLog
+  readonly isFromLink?: boolean
+  /** The file names, if the log was merged from several files. */
+  readonly files?: readonly string[]
+  /** Names of dropped files that were skipped because they have no vector clocks. */
+  readonly skipped?: readonly string[]
+}
+
+export const useOpenTrace = create<{ readonly open: OpenTrace | null }>()(() => ({ open: null }))
+
+export const closeTrace = (): void => useOpenTrace.setState({ open: null })
+
+/** Returns true if `text` looks like a trace link. Does not check that the link is valid. */
+export const isTraceLink = (text: string): boolean => /(?:#|%23)B[^#]*$/.test(text)
