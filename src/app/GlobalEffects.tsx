@@ -6,7 +6,7 @@ import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ToastBar } from '../ui/notifications/ToastBar.tsx'
 import { syncNarration } from '../features/lesson/store.ts'
-import { askedInAddress } from '../features/validation/address.ts'
+import { readValidationParam } from '../features/validation/url.ts'
 import { LiveRegion } from '../ui/live-region/LiveRegion.tsx'
 import { TargetMenu } from '../ui/stage/menu/TargetMenu.tsx'
 import { enableOfflineCache, watchForStaleVersion } from '../features/saved-work/offline/service-worker-client.ts'
@@ -34,7 +34,7 @@ export function GlobalEffects() {
   useEffect(installFocusRestorer, [])
   useEffect(tellErrors, [])
   useEffect(() => {
-    if (askedInAddress() !== null) useUi.getState().openDrawer('literature')
+    if (readValidationParam() !== null) useUi.getState().openDrawer('literature')
   }, [])
   useEffect(enableOfflineCache, [])
   useEffect(watchForStaleVersion, [])

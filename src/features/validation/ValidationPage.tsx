@@ -5,26 +5,26 @@ import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
-import { askedInAddress, putInAddress } from './address.ts'
-import { isPublished, ofScenarios, ofStudies, type Entry } from './entries.ts'
-import { Result } from './Result.tsx'
-import { useLiterature } from './store.ts'
-import { Sign } from './Table.tsx'
-import { expectedResults, verdictText } from './wording.ts'
+import { readValidationParam, writeValidationParam } from './url.ts'
+import { isPublishedStudy, loadScenarioEntries, studyEntries, type ValidationEntry } from './entries.ts'
+import { ExperimentDetails } from './ExperimentDetails.tsx'
+import { useValidation } from './store.ts'
+import { MatchIcon } from './StudyTable.tsx'
+import { getExpectedMatches, formatMatchSummary } from './format.ts'
 import { strings } from './strings.ts'
 
 const close = () => useUi.getState().openDrawer(null)
 
-/** All that is checked against the literature, also what does not match. */
+/** The "Is it true?" page, which compares the simulator with published results, including known mismatches. */
 export function ValidationPage() {
   const player = usePlayer()
   useEffect(() => {
-    // A newcomer who closes the page is to find the welcome alive.
+    // Keep playing during onboarding, so that the welcome screen is still animated when this page closes.
     if (useUi.getState().onboardingStep === null) player.pause()
   }, [player])
-  useAddress()
-  const [scenarios, setScenarios] = useState<readonly Entry[] | null>()
-  useEffect(() => void ofScenarios().then(setScenarios, () => setScenarios(null)), [])
+  useUrlSync()
+  const [scenarios, setScenarios] = useState<readonly ValidationEntry[] | null>()
+  useEffect(() => void loadScenarioEntries().then(setScenarios, () => setScenarios(null)), [])
   return (
     <FullPageDialog
       label={strings.title()}
@@ -38,9 +38,9 @@ export function ValidationPage() {
     >
       <div className="mx-auto w-full max-w-6xl shrink-0 px-4 pt-6 pb-16 laptop:px-6">
         <p className="max-w-prose text-18">{strings.intro()}</p>
-        <Group title={strings.published()} entries={ofStudies.filter(isPublished)} />
-        <Group title={strings.workedOut()} entries={ofStudies.filter((entry) => !isPublished(entry))} />
-        <Group title={strings.ofScenarios()} entries={scenarios ?? []}>
+        <Group title={strings.published()} entries={studyEntries.filter(isPublishedStudy)} />
+        <Group title={strings.derivedStudies()} entries={studyEntries.filter((entry) => !isPublishedStudy(entry))} />
+        <Group title={strings.scenarioExpectations()} entries={scenarios ?? []}>
           {!scenarios && <p className="text-muted">{scenarios === null ? strings.notLoaded() : strings.loading()}</p>}
         </Group>
       </div>
@@ -48,37 +48,45 @@ export function ValidationPage() {
   )
 }
 
-/** While the page is open, the address names it and what is unfolded on it. */
-function useAddress(): void {
-  const shown = useLiterature((state) => state.shown)
+/** Keeps the URL in sync with the open page and its expanded entry. */
+function useUrlSync(): void {
+  const expandedId = useValidation((state) => state.expandedId)
   useEffect(() => {
-    const asked = askedInAddress()
-    if (asked) useLiterature.setState({ shown: asked })
-    return () => putInAddress(null)
+    const id = readValidationParam()
+    if (id) useValidation.setState({ expandedId: id })
+    return () => writeValidationParam(null)
   }, [])
-  useEffect(() => putInAddress(shown), [shown])
+  useEffect(() => writeValidationParam(expandedId), [expandedId])
 }
 
-function Group({ title, entries, children }: { title: string; entries: readonly Entry[]; children?: ReactNode }) {
+function Group({
+  title,
+  entries,
+  children,
+}: {
+  title: string
+  entries: readonly ValidationEntry[]
+  children?: ReactNode
+}) {
   return (
     <section className="pt-8">
       <h2 className="mb-2 text-20 font-bold">{title}</h2>
       {entries.map((entry) => (
-        <Folded key={entry.id} entry={entry} />
+        <CollapsibleEntry key={entry.id} entry={entry} />
       ))}
       {children}
     </section>
   )
 }
 
-function Folded({ entry }: { entry: Entry }) {
+function CollapsibleEntry({ entry }: { entry: ValidationEntry }) {
   const { id, experiment, study } = entry
-  const isOpen = useLiterature(({ shown }) => shown === id)
+  const isOpen = useValidation(({ expandedId }) => expandedId === id)
   const frame = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (isOpen) frame.current?.scrollIntoView()
   }, [isOpen])
-  const results = expectedResults(experiment)
+  const results = getExpectedMatches(experiment)
   return (
     <div ref={frame} className="scroll-mt-14 border-t border-line">
       <h3>
@@ -86,22 +94,22 @@ function Folded({ entry }: { entry: Entry }) {
           type="button"
           aria-expanded={isOpen}
           className="group w-full items-center gap-6 py-3 text-start tablet:flex"
-          onClick={() => useLiterature.setState({ shown: isOpen ? '' : id })}
+          onClick={() => useValidation.setState({ expandedId: isOpen ? '' : id })}
         >
           <span className="block flex-1">
             <span className="block font-semibold underline decoration-border decoration-1 underline-offset-4 group-hover:decoration-ink">
               {translate(experiment.title)}
             </span>
             <span className="block text-14 text-muted">
-              {study ? strings.by(study.source) : strings.scenario({ id })}
+              {study ? strings.citation(study.source) : strings.scenario({ id })}
             </span>
           </span>
           <span className="block text-14">
-            <Sign isMatch={results.every(({ isMatch }) => isMatch)} /> {verdictText(results, study)}
+            <MatchIcon isMatch={results.every(({ isMatch }) => isMatch)} /> {formatMatchSummary(results, study)}
           </span>
         </button>
       </h3>
-      {isOpen && <Result entry={entry} />}
+      {isOpen && <ExperimentDetails entry={entry} />}
     </div>
   )
 }

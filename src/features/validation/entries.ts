@@ -8,36 +8,36 @@ import { scenarioCards } from '../../content/scenario-cards.ts'
 import { formatExpectation } from '../batch/format.ts'
 import { strings } from './strings.ts'
 
-/** One line of the page: a study, or what a scenario expects. */
-export interface Entry {
+/** A row of the validation page: a study, or the expectations of a library scenario. */
+export interface ValidationEntry {
   readonly id: string
   readonly experiment: Experiment
   readonly study?: Study
 }
 
-export const isPublished = ({ study }: Entry): boolean => study !== undefined && !study.isDerived
+export const isPublishedStudy = ({ study }: ValidationEntry): boolean => study !== undefined && !study.isDerived
 
-export const ofStudies: readonly Entry[] = [...validationStudies].map(([id, study]) => ({
+export const studyEntries: readonly ValidationEntry[] = [...validationStudies].map(([id, study]) => ({
   id,
   experiment: study,
   study,
 }))
 
-/** Loads only those scenarios that compare themselves with a number. */
-export async function ofScenarios(): Promise<readonly Entry[]> {
+/** Loads an entry for each library scenario that compares its results with a published value. */
+export async function loadScenarioEntries(): Promise<readonly ValidationEntry[]> {
   const ids = [...scenarioCards.values()].filter(({ hasPublished }) => hasPublished).map(({ id }) => id)
-  return (await Promise.all(ids.map(ofScenario))).flat()
+  return (await Promise.all(ids.map(loadEntry))).flat()
 }
 
-async function ofScenario(id: string): Promise<readonly Entry[]> {
+async function loadEntry(id: string): Promise<readonly ValidationEntry[]> {
   const scenario = await loadScenario(id)
-  const names = getOutcomeColumns(await loadProtocol(scenario.protocol), scenario)
+  const columns = getOutcomeColumns(await loadProtocol(scenario.protocol), scenario)
   const experiment = experimentFromScenario(scenario, {
-    series: (expectation, of) => {
-      const what = formatExpectation(expectation, of, names)
-      return of === 'share' ? strings.shareOfRuns({ what }) : what
+    series: (expectation, statistic) => {
+      const what = formatExpectation(expectation, statistic, columns)
+      return statistic === 'share' ? strings.fractionOfRuns({ what }) : what
     },
-    baseCase: strings.asItIs(),
+    baseCase: strings.baseCase(),
     axis: strings.variant(),
     tolerance: strings.scenarioTolerance(),
   })

@@ -5,64 +5,64 @@ import { applySweepPoint } from '../../runtime/batch/sweep.ts'
 import { runBatchInWorkers } from '../batch/worker-pool.ts'
 import { strings } from './strings.ts'
 
-/** The page takes notice so often; workers answer more often than that. */
-const NOTICE_EVERY_MS = 250
+/** Results are written to the store at this interval, because workers report more often. */
+const FLUSH_INTERVAL_MS = 250
 
-/** The runs of one experiment, as far as they are in. */
-export interface Playing {
+/** The status of an experiment and its results so far. */
+export interface ExperimentState {
   readonly status: 'playing' | 'done' | 'stopped'
-  /** For each point, ascending by seed. */
+  /** The outcomes of each point, sorted by seed. */
   readonly outcomes: readonly (readonly RunOutcome[])[]
-  /** Why a run is missing, if one is. */
-  readonly trouble?: string
+  /** The reason why some runs are missing, if any are. */
+  readonly error?: string
 }
 
-interface Literature {
-  /** The id of the one that is unfolded; empty where none is. */
-  readonly shown: string
-  readonly played: Readonly<Record<string, Playing>>
+interface ValidationStore {
+  /** The id of the expanded entry, or empty if none is. */
+  readonly expandedId: string
+  readonly experiments: Readonly<Record<string, ExperimentState>>
 }
 
-/** It outlives the page: whoever looks at a run and comes back finds everything again. */
-export const useLiterature = create<Literature>()(() => ({ shown: '', played: {} }))
+/** The validation page's state. The store is global so that results survive opening a run and coming back. */
+export const useValidation = create<ValidationStore>()(() => ({ expandedId: '', experiments: {} }))
 
-let stopPresent = () => {}
+let stopCurrent = () => {}
 
-/** At once. What has come so far stays. */
-export const stop = (): void => stopPresent()
+/** Stops the running experiment immediately and keeps its results so far. */
+export const stopExperiment = (): void => stopCurrent()
 
-/** One at a time: what was being played stops. */
-export function play(id: string, { scenario, points, seeds }: Experiment): void {
-  stop()
-  let playing: Playing = { status: 'playing', outcomes: points.map(() => []) }
+/** Runs an experiment in workers, stopping any that is already running. */
+export function runExperiment(id: string, { scenario, points, seeds: seedCount }: Experiment): void {
+  stopExperiment()
+  let state: ExperimentState = { status: 'playing', outcomes: points.map(() => []) }
   let timer: ReturnType<typeof setTimeout> | undefined
-  const notice = (change: Partial<Playing> = {}) => {
+  const flush = (change: Partial<ExperimentState> = {}) => {
     clearTimeout(timer)
     timer = undefined
-    playing = { ...playing, ...change }
-    useLiterature.setState(({ played }) => ({ played: { ...played, [id]: playing } }))
+    state = { ...state, ...change }
+    useValidation.setState(({ experiments }) => ({ experiments: { ...experiments, [id]: state } }))
   }
   const scenarios = points.map((point) => applySweepPoint(scenario, point))
-  const dismiss = runBatchInWorkers(
-    { scenarios, firstSeed: scenario.seed, seedCount: seeds },
+  const terminate = runBatchInWorkers(
+    { scenarios, firstSeed: scenario.seed, seedCount },
     {
       onResult: ({ outcomes, failures: [failure] }) => {
-        playing = {
-          ...playing,
-          outcomes: playing.outcomes.map((before, place) => mergeOutcomes(before, outcomes[place] ?? [])),
-          ...(failure && { trouble: failure.reason }),
+        state = {
+          ...state,
+          outcomes: state.outcomes.map((before, index) => mergeOutcomes(before, outcomes[index] ?? [])),
+          ...(failure && { error: failure.reason }),
         }
-        timer ??= setTimeout(notice, NOTICE_EVERY_MS)
+        timer ??= setTimeout(flush, FLUSH_INTERVAL_MS)
       },
-      onWorkerDied: (left) => {
-        if (left === 0) notice({ status: 'stopped', trouble: strings.noWorkers() })
+      onWorkerDied: (remaining) => {
+        if (remaining === 0) flush({ status: 'stopped', error: strings.noWorkers() })
       },
-      onFinished: () => notice({ status: playing.trouble === undefined ? 'done' : 'stopped' }),
+      onFinished: () => flush({ status: state.error === undefined ? 'done' : 'stopped' }),
     },
   )
-  stopPresent = () => {
-    dismiss()
-    if (playing.status === 'playing') notice({ status: 'stopped' })
+  stopCurrent = () => {
+    terminate()
+    if (state.status === 'playing') flush({ status: 'stopped' })
   }
-  notice()
+  flush()
 }

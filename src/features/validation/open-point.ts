@@ -12,15 +12,15 @@ import { useUi } from '../../ui/state/ui-store.ts'
 import type { WorkspaceOpener } from '../../ui/state/workspace.ts'
 import { strings } from './strings.ts'
 
-const countOf = (nodes: Scenario['clients'] = 0): number => (typeof nodes === 'number' ? nodes : nodes.length)
+const countNodes = (nodes: Scenario['clients'] = 0): number => (typeof nodes === 'number' ? nodes : nodes.length)
 
 export function fitsStage({ scenario }: Experiment, point: StudyPoint): boolean {
   const { nodes, clients } = applySweepPoint(scenario, point)
-  return countOf(nodes) + countOf(clients) <= inputLimits.nodes
+  return countNodes(nodes) + countNodes(clients) <= inputLimits.nodes
 }
 
-/** Of the runs that were played, the one in the middle; before there are any, the first. */
-export async function openPoint(
+/** Opens the median run of a study's data point, or its first seed if nothing has been run yet. */
+export async function openStudyPoint(
   opener: WorkspaceOpener,
   { scenario }: Experiment,
   { point, sample }: StudyComparison,
@@ -28,10 +28,10 @@ export async function openPoint(
   const { openDrawer } = useUi.getState()
   const runs = sample.entries.length
   const seed = findRunAtPercentile(sample, 50)?.seed ?? scenario.seed
-  const plain = applySweepPoint(scenario, point)
-  const title = strings.runTitle({ title: plain.title, point: point.label })
-  const origin = { ...plain, title, seed }
-  const text = runs > 1 ? strings.openedMiddle({ runs: formatNumber(runs), seed }) : strings.opened({ seed })
+  const base = applySweepPoint(scenario, point)
+  const title = strings.runTitle({ title: base.title, point: point.label })
+  const origin = { ...base, title, seed }
+  const text = runs > 1 ? strings.openedMedian({ runs: formatNumber(runs), seed }) : strings.opened({ seed })
   const notice = { text, actions: [{ label: strings.back(), onClick: () => openDrawer('literature') }] }
   openDrawer(null)
   await opener.workspace(async () => {

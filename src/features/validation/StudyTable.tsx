@@ -1,36 +1,36 @@
 import type { StudyComparison } from '../../runtime/validation/compare.ts'
 import type { StudySeries } from '../../runtime/validation/study.ts'
 import { translate } from '../../lib/i18n.ts'
-import { isPublished, type Entry } from './entries.ts'
-import type { Playing } from './store.ts'
-import { inUnit, oursText, theirsText, toleranceText } from './wording.ts'
+import { isPublishedStudy, type ValidationEntry } from './entries.ts'
+import type { ExperimentState } from './store.ts'
+import { formatTitleWithUnit, formatMeasuredValue, formatPublishedValue, formatTolerance } from './format.ts'
 import { strings } from './strings.ts'
 
-interface TableProps {
-  readonly entry: Entry
+interface StudyTableProps {
+  readonly entry: ValidationEntry
   readonly series: StudySeries
   readonly rows: readonly StudyComparison[]
-  /** Undefined: it has not been played. */
-  readonly status: Playing['status'] | undefined
+  /** `undefined` if the experiment has not been run. */
+  readonly status: ExperimentState['status'] | undefined
   readonly canOpen: (row: StudyComparison) => boolean
   readonly onOpen: (row: StudyComparison) => void
 }
 
-/** One series: the source's numbers, and ours beside them. */
-export function Table({ entry, series, rows, status, canOpen, onOpen }: TableProps) {
+/** Shows the published and measured values of one series side by side. */
+export function StudyTable({ entry, series, rows, status, canOpen, onOpen }: StudyTableProps) {
   return (
     <table className="w-full text-14 tabular-nums">
-      <caption className="pb-1 text-start font-bold">{inUnit(series)}</caption>
+      <caption className="pb-1 text-start font-bold">{formatTitleWithUnit(series)}</caption>
       <thead className="text-13 text-muted">
         <tr className="*:py-1 *:font-normal">
           <th scope="col" className="text-start">
-            {inUnit(entry.experiment.axis)}
+            {formatTitleWithUnit(entry.experiment.axis)}
           </th>
           <th scope="col" className="w-3/10 text-end">
-            {isPublished(entry) && !series.isDerived ? strings.theirs() : strings.expected()}
+            {isPublishedStudy(entry) && !series.isDerived ? strings.publishedColumn() : strings.expected()}
           </th>
           <th scope="col" className="w-3/10 text-end">
-            {strings.ours()}
+            {strings.measured()}
           </th>
         </tr>
       </thead>
@@ -38,14 +38,14 @@ export function Table({ entry, series, rows, status, canOpen, onOpen }: TablePro
         {rows.map((row) => (
           <tr key={row.point.x} className="border-t border-line *:py-1">
             <th scope="row" className="text-start font-normal">
-              <Case row={row} onOpen={canOpen(row) ? () => onOpen(row) : undefined} />
+              <PointLabel row={row} onOpen={canOpen(row) ? () => onOpen(row) : undefined} />
             </th>
             <td className="ps-2 text-end">
-              <span className="font-semibold">{theirsText(row.published)}</span>
-              <span className="block text-13 text-muted">{toleranceText(row.published)}</span>
+              <span className="font-semibold">{formatPublishedValue(row.published)}</span>
+              <span className="block text-13 text-muted">{formatTolerance(row.published)}</span>
             </td>
             <td className="ps-2 text-end">
-              <Ours row={row} status={status} />
+              <MeasuredValue row={row} status={status} />
             </td>
           </tr>
         ))}
@@ -54,7 +54,7 @@ export function Table({ entry, series, rows, status, canOpen, onOpen }: TablePro
   )
 }
 
-function Case({ row: { point, published }, onOpen }: { row: StudyComparison; onOpen: (() => void) | undefined }) {
+function PointLabel({ row: { point, published }, onOpen }: { row: StudyComparison; onOpen: (() => void) | undefined }) {
   const label = translate(point.label)
   return (
     <>
@@ -75,30 +75,30 @@ function Case({ row: { point, published }, onOpen }: { row: StudyComparison; onO
   )
 }
 
-/** It is judged only when all runs are in: the tolerance was made for so many. */
-function Ours({
-  row: { actual: ours, isMatch, published },
+/** Shows a measured value. The verdict waits for all runs, because the tolerance assumes the full sample. */
+function MeasuredValue({
+  row: { actual, isMatch, published },
   status,
-}: { row: StudyComparison } & Pick<TableProps, 'status'>) {
-  const isJudged = status === 'done' && isMatch !== null
+}: { row: StudyComparison } & Pick<StudyTableProps, 'status'>) {
+  const hasVerdict = status === 'done' && isMatch !== null
   return (
     <>
       <span className={status === 'done' ? 'font-semibold' : 'text-muted'}>
-        {status ? oursText(ours) : strings.notPlayed()}
+        {status ? formatMeasuredValue(actual) : strings.notRun()}
       </span>
       <span className="block text-13">
-        {isJudged && (
+        {hasVerdict && (
           <>
-            <Sign isMatch={isMatch} /> {isMatch ? strings.matches() : strings.differs()}
+            <MatchIcon isMatch={isMatch} /> {isMatch ? strings.matches() : strings.differs()}
           </>
         )}
-        {!isJudged && published.discrepancy && strings.knownToDiffer()}
+        {!hasVerdict && published.discrepancy && strings.knownToDiffer()}
       </span>
     </>
   )
 }
 
-export const Sign = ({ isMatch }: { isMatch: boolean }) => (
+export const MatchIcon = ({ isMatch }: { isMatch: boolean }) => (
   <span aria-hidden="true" className={`font-bold ${isMatch ? 'text-committed' : 'text-lost'}`}>
     {isMatch ? '✓' : '≠'}
   </span>

@@ -1,0 +1,147 @@
+import { useEffect, useMemo, useState, type ReactNode } from 'react'
+import { inputLimits } from '../../core/engine/input-limits.ts'
+import { compareWithPublished, hasWideTolerance, type StudyComparison } from '../../runtime/validation/compare.ts'
+import type { KnownDiscrepancy } from '../../runtime/validation/study.ts'
+import { loadProtocol } from '../../content/protocol-registry.ts'
+import { getOutcomeColumns, type OutcomeColumns } from '../../runtime/batch/outcome.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { useOpener } from '../../ui/state/usePlayer.ts'
+import { translate } from '../../lib/i18n.ts'
+import { ScenarioSources } from '../lesson/ScenarioSources.tsx'
+import { isPublishedStudy, type ValidationEntry } from './entries.ts'
+import { fitsStage, openStudyPoint } from './open-point.ts'
+import { runExperiment, stopExperiment, useValidation, type ExperimentState } from './store.ts'
+import { StudyChart } from './StudyChart.tsx'
+import { StudyTable } from './StudyTable.tsx'
+import { getPublishedValues, formatMatchSummary } from './format.ts'
+import { strings } from './strings.ts'
+
+/** Shows an experiment's published and measured values, with its assumptions and source. */
+export function ExperimentDetails({ entry }: { entry: ValidationEntry }) {
+  const { id, experiment } = entry
+  const opener = useOpener()
+  const state = useValidation(({ experiments }) => experiments[id])
+  const columns = useOutcomeColumns(experiment.scenario.protocol)
+  const comparisons = columns ? compareWithPublished(experiment, columns, state?.outcomes ?? []) : []
+  const fitting = useMemo(() => experiment.points.filter((point) => fitsStage(experiment, point)), [experiment])
+  const canOpen = ({ point }: StudyComparison) => fitting.includes(point)
+  const open = (row: StudyComparison) => void (canOpen(row) && openStudyPoint(opener, experiment, row))
+  return (
+    <div className="gap-x-12 pb-8 laptop:grid laptop:grid-cols-[3fr_2fr]">
+      <div className="min-w-0">
+        <p className="max-w-prose">{translate(experiment.claim)}</p>
+        <Controls entry={entry} state={state} comparisons={comparisons} />
+        {columns === null && <p>{strings.notLoaded()}</p>}
+        {Object.values(experiment.series).map((series) => {
+          const rows = comparisons.filter((row) => row.series === series)
+          return (
+            <div key={series.title} className="pb-4">
+              {isPublishedStudy(entry) && <StudyChart axis={experiment.axis} rows={rows} onOpen={open} />}
+              <StudyTable
+                entry={entry}
+                series={series}
+                rows={rows}
+                status={state?.status}
+                canOpen={canOpen}
+                onOpen={open}
+              />
+            </div>
+          )
+        })}
+        <p className="text-14 text-muted">
+          {fitting.length > 0 && strings.choosePoint()}{' '}
+          {fitting.length < experiment.points.length && strings.tooManyNodes({ count: inputLimits.nodes })}
+        </p>
+      </div>
+      <Methodology entry={entry} />
+    </div>
+  )
+}
+
+/** Returns `undefined` while the protocol loads, and `null` if loading fails. */
+function useOutcomeColumns(protocol: string): OutcomeColumns | null | undefined {
+  const [columns, setColumns] = useState<OutcomeColumns | null>()
+  useEffect(
+    () =>
+      void loadProtocol(protocol)
+        .then(getOutcomeColumns, () => null)
+        .then(setColumns),
+    [protocol],
+  )
+  return columns
+}
+
+interface ControlsProps {
+  readonly entry: ValidationEntry
+  readonly state: ExperimentState | undefined
+  readonly comparisons: readonly StudyComparison[]
+}
+
+function Controls({ entry: { id, experiment, study }, state, comparisons }: ControlsProps) {
+  const count = experiment.seeds * experiment.points.length
+  const runs = formatNumber(count)
+  const done = formatNumber(state?.outcomes.reduce((sum, { length }) => sum + length, 0) ?? 0)
+  const isRunning = state?.status === 'playing'
+  const statusTexts = {
+    playing: () => '',
+    done: () => (comparisons.length === 0 ? '' : strings.done({ verdict: formatMatchSummary(comparisons, study) })),
+    stopped: () =>
+      state?.error === undefined ? strings.stopped({ done, runs }) : strings.failed({ why: translate(state.error) }),
+  }
+  return (
+    <div className="flex flex-wrap items-center gap-x-4 gap-y-2 py-4">
+      <Button
+        variant={isRunning ? 'outline' : 'filled'}
+        onClick={() => (isRunning ? stopExperiment() : runExperiment(id, experiment))}
+      >
+        {isRunning ? strings.stop() : state ? strings.runAgain() : strings.run({ count, runs })}
+      </Button>
+      {isRunning && <span className="text-14 text-muted tabular-nums">{strings.progress({ done, runs })}</span>}
+      <output className="text-14 font-semibold">{state && statusTexts[state.status]()}</output>
+    </div>
+  )
+}
+
+/** Shows the known discrepancies, assumptions, tolerance and source of an experiment. */
+function Methodology({ entry: { experiment, study } }: { entry: ValidationEntry }) {
+  const values = getPublishedValues(experiment)
+  const reasons = (cause: KnownDiscrepancy['cause']) => [
+    ...new Set(values.flatMap(({ discrepancy }) => (discrepancy?.cause === cause ? discrepancy.why : []))),
+  ]
+  return (
+    <div className="min-w-0 text-14 max-laptop:pt-4">
+      <TextSection title={strings.modelDiffers()} texts={reasons('model')} />
+      <TextSection title={strings.notReproducible()} texts={reasons('source')} />
+      <TextSection title={strings.calibration()} texts={study?.calibration ? [study.calibration] : []} />
+      <TextSection title={strings.assumptions()} texts={experiment.assumptions} />
+      <TextSection
+        title={strings.tolerance()}
+        texts={[experiment.tolerance, ...(values.some(hasWideTolerance) ? [strings.aboutWeakChecks()] : [])]}
+      />
+      {study && (
+        <TextSection
+          title={strings.source()}
+          texts={[strings.where({ where: translate(study.source.where), readIn: translate(study.provenance) })]}
+        >
+          <ScenarioSources scenario={{ sources: [study.source] }} />
+        </TextSection>
+      )}
+    </div>
+  )
+}
+
+function TextSection({ title, texts, children }: { title: string; texts: readonly string[]; children?: ReactNode }) {
+  if (texts.length === 0) return null
+  return (
+    <section className="pb-3">
+      <h4 className="font-bold">{title}</h4>
+      {children}
+      {texts.map((text) => (
+        <p key={text} className="pb-2 wrap-anywhere">
+          {translate(text)}
+        </p>
+      ))}
+    </section>
+  )
+}
