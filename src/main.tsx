@@ -9,8 +9,8 @@ import { verifySharedRun, showOpenError } from './features/share/open-link.ts'
 import { openRunOrLectureLink } from './features/lecture/open-any-link.ts'
 import { isTraceLink } from './features/trace-viewer/trace-store.ts'
 import { visitedFlag } from './features/onboarding/visited.ts'
-import { openWorkshop } from './features/workshop/enter.ts'
-import { workshopAddress } from './features/workshop/address.ts'
+import { loadWorkshopTarget } from './features/workshop/enter.ts'
+import { workshopParam } from './features/workshop/url-param.ts'
 import { BaseErrorBoundary, FatalErrorPage } from './ui/components/error-boundary/ErrorBoundary.tsx'
 import { useUi } from './ui/state/ui-store.ts'
 import { parseThemeParam } from './ui/state/theme.ts'
@@ -31,7 +31,7 @@ async function openAddress(): Promise<Workspace> {
   const query = new URLSearchParams(location.search)
   const scenario = query.get('scenario')
   const hasLink = hash.length > 1 && !isTraced
-  const rung = workshopAddress.read()
+  const rung = workshopParam.read()
   if (!hasLink && scenario === null && rung === null) {
     const isNew =
       visitedFlag.read() === null && !isTraced && !query.has('room') && useUi.getState().theme !== 'projector'
@@ -44,7 +44,7 @@ async function openAddress(): Promise<Workspace> {
       const { openRequestedScenario: openAsked } = await import('./features/library/open-from-url.ts')
       return await openAsked(scenario, query.get('variant') ?? undefined)
     }
-    if (!hasLink && rung !== null) return await openWorkshop(rung)
+    if (!hasLink && rung !== null) return await loadWorkshopTarget(rung)
     const work = await vouched(await openRunOrLectureLink(hash), query.get('figure-of'))
     // Whoever loads it again knows already.
     if (!before) void verifySharedRun(work)

@@ -42,7 +42,7 @@ const Welcome = lazyComponent(welcoming, 'Welcome')
 const WelcomeHeader = lazyComponent(welcoming, 'WelcomeHeader')
 const WhereToDraw = lazyComponent(welcoming, 'WhereToDraw')
 const Attendants = lazyComponent(() => import('./GlobalEffects.tsx'), 'GlobalEffects')
-const Workshop = lazyComponent<'Workshop', { put: (work: Workspace) => void }>(
+const Workshop = lazyComponent<'Workshop', { setWorkspace: (work: Workspace) => void }>(
   () => import('../features/workshop/Workshop.tsx'),
   'Workshop',
 )
@@ -92,7 +92,7 @@ export function App({ first }: { first: Workspace }) {
             {hasTools ? <Header title={title} chapter={chapter} /> : <WelcomeHeader />}
           </ErrorBoundary>
           <main className="contents">
-            {program && <Workshop put={setWork} />}
+            {program && <Workshop setWorkspace={setWork} />}
             <div className="page-stage">
               {isComparing ? <Compare /> : <StageOrLogs />}
               {!isWide && <ExternalContentBadge isAlone />}

@@ -7,128 +7,162 @@ import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
-import { FreePlay } from './FreePlay.tsx'
-import { Brief, Rungs } from './Brief.tsx'
-import { deskOf, isOnLadder, programOf, write, type EditingContext } from './editing-context.ts'
-import { adviceOn, type Remark } from './editor/lint.ts'
-import { workshopAddress } from './address.ts'
-import { dismissAll, heldIn, undecidedIn } from './grader-pool.ts'
-import { linesLosingType } from './lines.ts'
-import { Program, Remarks } from './Program.tsx'
-import { sheetAt, useSheets } from './program-storage.ts'
-import { showPanel, showSide, useShowing } from './state.ts'
-import { Step } from './Step.tsx'
-import { Panels, Tools, Whose } from './Tools.tsx'
-import { useHeadStart, useGrading } from './useGrading.ts'
-import { useReplay, useSettled, type Problem } from './useReplay.ts'
-import { useStaging } from './useStaging.ts'
-import { Verdict } from './Verdict.tsx'
+import { NoChallengeVerdict } from './NoChallengeVerdict.tsx'
+import { ChallengeBrief, ChallengeNav } from './ChallengeBrief.tsx'
+import {
+  getEditingContext,
+  isOwnAttempt,
+  getProgramText,
+  updateProgram,
+  type EditingContext,
+} from './editing-context.ts'
+import { lintProgram, type ProgramDiagnostic } from './editor/lint.ts'
+import { workshopParam } from './url-param.ts'
+import { terminateGraders, countPassedRuns, countUndecidedRuns } from './grader-pool.ts'
+import { findLinesOverwritingType } from './line-events.ts'
+import { CodeEditor, DiagnosticList } from './CodeEditor.tsx'
+import { getStoredProgram, useStoredPrograms } from './program-storage.ts'
+import { showWorkshopPanel, showWorkshopSide, useWorkshopUi } from './ui-state.ts'
+import { StepSummary } from './StepSummary.tsx'
+import { WorkshopPanels, EditorToolbar, ProgramCopyNotice } from './EditorToolbar.tsx'
+import { useGradingPrefetch, useGrading } from './useGrading.ts'
+import { useReplay, useDebouncedText, type ReplayProblem } from './useReplay.ts'
+import { useStagedRun } from './useStagedRun.ts'
+import { GradingVerdict } from './GradingVerdict.tsx'
 import { strings } from './strings.ts'
 import './workshop.css'
 
-/** What the lab's page has in addition while its run is one of a program. `put` replaces that run, and asks nobody. */
-export function Workshop({ put }: { put: (work: Workspace) => void }) {
-  const work = useWorkspace()
-  const desk = deskOf(work)
+/** Adds the program editor and grader to the page. `setWorkspace` swaps runs without asking for confirmation. */
+export function Workshop({ setWorkspace }: { setWorkspace: (workspace: Workspace) => void }) {
+  const workspace = useWorkspace()
+  const context = getEditingContext(workspace)
   useEffect(() => {
     useUi.setState({ hasProgramEditor: true })
     return () => {
       useUi.setState({ hasProgramEditor: false })
-      showPanel(null)
-      workshopAddress.write(null)
-      dismissAll()
+      showWorkshopPanel(null)
+      workshopParam.write(null)
+      terminateGraders()
     }
   }, [])
-  const isKept = useSheets(({ all }) => all.has(desk.key)) || isOnLadder(desk)
-  useEffect(() => workshopAddress.write(isKept ? desk.key : null), [desk, isKept])
+  const isStored = useStoredPrograms(({ programs }) => programs.has(context.key)) || isOwnAttempt(context)
+  useEffect(() => workshopParam.write(isStored ? context.key : null), [context, isStored])
   return (
     <>
-      <Sides />
-      <Bench key={desk.key} desk={desk} put={put} />
+      <SideTabs />
+      <ProgramEditorPane key={context.key} context={context} setWorkspace={setWorkspace} />
     </>
   )
 }
 
-function Sides() {
-  const side = useShowing((showing) => showing.side)
+function SideTabs() {
+  const side = useWorkshopUi((ui) => ui.side)
   return (
     <div className="page-sides" data-side={side}>
-      {(['program', 'run'] as const).map((each) => (
-        <button key={each} type="button" aria-pressed={each === side} onClick={() => showSide(each)}>
-          {each === 'run' ? strings.runSide() : strings.programSide()}
+      {(['program', 'run'] as const).map((tab) => (
+        <button key={tab} type="button" aria-pressed={tab === side} onClick={() => showWorkshopSide(tab)}>
+          {tab === 'run' ? strings.runSide() : strings.programSide()}
         </button>
       ))}
     </div>
   )
 }
 
-function Bench({ desk, put }: { desk: EditingContext; put: (work: Workspace) => void }) {
-  const work = useWorkspace()
-  const { rung } = desk
-  const text = useSheets(({ all }) => all.get(desk.key)?.text ?? desk.first)
-  const [settled, played] = [useSettled(text), programOf(work)]
-  const judging = useGrading(rung, played)
-  useHeadStart(rung, text, played)
-  const { replay, show } = useStaging(desk, judging, put)
-  const problem = useReplay(work, settled, replay)
-  const remarks = useRemarks(settled, problem, judging.story?.run)
-  useNoting(desk, heldIn(judging.trials) === GRADING_RUNS, undecidedIn(judging.trials) > 0)
+function ProgramEditorPane({
+  context,
+  setWorkspace,
+}: {
+  context: EditingContext
+  setWorkspace: (workspace: Workspace) => void
+}) {
+  const workspace = useWorkspace()
+  const { challenge } = context
+  const text = useStoredPrograms(({ programs }) => programs.get(context.key)?.text ?? context.initialText)
+  const [debounced, played] = [useDebouncedText(text), getProgramText(workspace)]
+  const grading = useGrading(challenge, played)
+  useGradingPrefetch(challenge, text, played)
+  const { replay, show } = useStagedRun(context, grading, setWorkspace)
+  const problem = useReplay(workspace, debounced, replay)
+  const diagnostics = useDiagnostics(debounced, problem, grading.failure?.run)
+  useRecordProgress(context, countPassedRuns(grading.results) === GRADING_RUNS, countUndecidedRuns(grading.results) > 0)
   const isStale = text !== played
   return (
     <>
       <section aria-label={strings.workshop()} className="page-program" data-unplayable={problem && ''}>
-        <Rungs current={isOnLadder(desk) ? rung : undefined} />
-        <Whose desk={desk} text={text} />
-        {rung && <Brief rung={rung} />}
-        <Program
+        <ChallengeNav current={isOwnAttempt(context) ? challenge : undefined} />
+        <ProgramCopyNotice context={context} text={text} />
+        {challenge && <ChallengeBrief challenge={challenge} />}
+        <CodeEditor
           text={text}
-          isPlayed={!isStale}
-          remarks={text === settled ? remarks : undefined}
-          onType={(typed) => write(desk, work, { text: typed })}
+          matchesRun={!isStale}
+          diagnostics={text === debounced ? diagnostics : undefined}
+          onType={(typed) => updateProgram(context, workspace, { text: typed })}
         />
-        <Remarks remarks={remarks} problem={problem && 'sentence' in problem ? problem.sentence : undefined} />
-        <Tools desk={desk} text={text} />
+        <DiagnosticList
+          diagnostics={diagnostics}
+          problem={problem && 'message' in problem ? problem.message : undefined}
+        />
+        <EditorToolbar context={context} text={text} />
       </section>
-      {rung ? <Verdict rung={rung} judging={judging} isStale={isStale} onShow={show} /> : <FreePlay />}
-      <Step isStale={isStale} />
-      <Panels desk={desk} text={text} />
+      {challenge ? (
+        <GradingVerdict challenge={challenge} grading={grading} isStale={isStale} onShow={show} />
+      ) : (
+        <NoChallengeVerdict />
+      )}
+      <StepSummary isStale={isStale} />
+      <WorkshopPanels context={context} text={text} />
     </>
   )
 }
 
-/** The sheet learns what could be played and where, and what has held. A program that one has only looked at gets none. */
-function useNoting(desk: EditingContext, holds: boolean, isUndecided: boolean): void {
-  const work = useWorkspace()
-  const note = useStableCallback((now: Workspace, isSolution: boolean, isNoSolution: boolean) => {
-    const [sheet, played] = [sheetAt(desk.key), programOf(now)]
-    if (isSolution && isOnLadder(desk) && sheet?.solution !== played) write(desk, now, { played, solution: played })
+/** Saves the last runnable and last passing text. Stores nothing for an unedited program, unless it is a solution. */
+function useRecordProgress(context: EditingContext, hasPassed: boolean, isUndecided: boolean): void {
+  const workspace = useWorkspace()
+  const record = useStableCallback((current: Workspace, isSolution: boolean, isNoSolution: boolean) => {
+    const [stored, played] = [getStoredProgram(context.key), getProgramText(current)]
+    if (isSolution && isOwnAttempt(context) && stored?.solution !== played)
+      updateProgram(context, current, { played, solution: played })
     // An earlier version of the checks may have passed this program.
-    else if (isNoSolution && sheet?.solution === played) write(desk, now, { played, solution: undefined })
-    else if (sheet?.text === played && (isOnLadder(desk) ? sheet.played !== played : !now.sharedScript))
-      write(desk, now, { played })
+    else if (isNoSolution && stored?.solution === played)
+      updateProgram(context, current, { played, solution: undefined })
+    else if (stored?.text === played && (isOwnAttempt(context) ? stored.played !== played : !current.sharedScript))
+      updateProgram(context, current, { played })
   })
-  useEffect(() => note(work, holds, isUndecided), [work, holds, isUndecided, note])
+  useEffect(() => record(workspace, hasPassed, isUndecided), [workspace, hasPassed, isUndecided, record])
 }
 
-/** Of that text, one for each line: why it cannot be read, else what servers died of in its runs; then what looks wrong in it. */
-function useRemarks(text: string, problem: Problem | undefined, story: Run | undefined): readonly Remark[] {
+/** Returns at most one diagnostic per line: compile errors first, then run-time errors, then lint warnings. */
+function useDiagnostics(
+  text: string,
+  problem: ReplayProblem | undefined,
+  failureRun: Run | undefined,
+): readonly ProgramDiagnostic[] {
   const { runs, shown } = usePlayerState()
   const run = runs[shown]?.run
   return useMemo(() => {
-    const own = [run, story].filter((each) => each?.plan.protocol.source?.text === text)
-    const unread = problem && 'mistake' in problem ? [problem.mistake] : []
-    const mistakes = [...unread, ...own.flatMap((each) => getProgramCrashes(each?.timeline.trace ?? []))]
-    const errors = mistakes.map(({ line, text: what }): Remark => ({
+    const matching = [run, failureRun].filter((candidate) => candidate?.plan.protocol.source?.text === text)
+    const compileErrors = problem && 'failure' in problem ? [problem.failure] : []
+    const failures = [
+      ...compileErrors,
+      ...matching.flatMap((candidate) => getProgramCrashes(candidate?.timeline.trace ?? [])),
+    ]
+    const errors = failures.map(({ line, text: message }): ProgramDiagnostic => ({
       line,
-      text: translate(what),
+      text: translate(message),
       severity: 'error',
     }))
-    const advice = adviceOn(text)
-    // What a spread or a variable brings into a message, only a run shows.
-    const isTold = advice.some((each) => each.text === strings.typeIsName())
-    const losing = own.flatMap((each) => (each && !isTold ? linesLosingType(each) : []))
-    const warnings = losing.map((line): Remark => ({ line, text: strings.typeIsName(), severity: 'warning' }))
-    const all = [...errors, ...advice, ...warnings]
-    return all.filter(({ line }, place) => all.findIndex((other) => other.line === line) === place)
-  }, [text, problem, run, story])
+    const lintWarnings = lintProgram(text)
+    // Only a run can reveal a `type` field that comes from a spread or a variable.
+    const isAlreadyReported = lintWarnings.some((warning) => warning.text === strings.typeOverwritten())
+    const overwriting = matching.flatMap((candidate) =>
+      candidate && !isAlreadyReported ? findLinesOverwritingType(candidate) : [],
+    )
+    const warnings = overwriting.map((line): ProgramDiagnostic => ({
+      line,
+      text: strings.typeOverwritten(),
+      severity: 'warning',
+    }))
+    const all = [...errors, ...lintWarnings, ...warnings]
+    return all.filter(({ line }, index) => all.findIndex((other) => other.line === line) === index)
+  }, [text, problem, run, failureRun])
 }

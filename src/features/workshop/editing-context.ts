@@ -4,107 +4,123 @@ import type { Player } from '../../runtime/player/player.ts'
 import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { isLecturePart } from '../../ui/state/lecture-position.ts'
-import { workshopAddress } from './address.ts'
-import { freshKey, keep, latestFirst, sheetAt, useSheets, type StoredProgram } from './program-storage.ts'
+import { workshopParam } from './url-param.ts'
+import {
+  createProgramKey,
+  storeProgram,
+  sortProgramsByRecency,
+  getStoredProgram,
+  useStoredPrograms,
+  type StoredProgram,
+} from './program-storage.ts'
 import { strings } from './strings.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 
-/** Whose program is being worked on, and where what is typed goes. It stays while one run takes the place of another. */
+/** Identifies the program being edited and where it is saved. Persists when the run is replaced. */
 export interface EditingContext {
-  /** Of its sheet, which is there from the first key on. */
+  /** Key of the `StoredProgram`, which is created on the first keystroke. */
   readonly key: string
-  readonly rung: Challenge | undefined
-  /** The text until then. */
-  readonly first: string
+  readonly challenge: Challenge | undefined
+  /** The editor text until the program is first saved. */
+  readonly initialText: string
 }
 
-export const programOf = ({ origin }: Workspace): string => origin.program?.text ?? ''
+export const getProgramText = ({ origin }: Workspace): string => origin.program?.text ?? ''
 
-/** One's own program on that rung, not a copy and not somebody else's. */
-export const isOnLadder = ({ key, rung }: EditingContext): boolean => key === rung?.id
+/** Returns true for the user's own attempt at the challenge, as opposed to a copy or someone else's program. */
+export const isOwnAttempt = ({ key, challenge }: EditingContext): boolean => key === challenge?.id
 
-/** One's own solution of the rung before, where this one carries it on. */
-export const carriedTo = ({ extendsPrevious: carriesOn, number }: Challenge): string | undefined =>
-  carriesOn ? sheetAt(challenges[number - 2]?.id ?? '')?.solution : undefined
+/** Returns the user's solution to the previous challenge, if this challenge builds on it. */
+export const getPreviousSolution = ({ extendsPrevious, number }: Challenge): string | undefined =>
+  extendsPrevious ? getStoredProgram(challenges[number - 2]?.id ?? '')?.solution : undefined
 
-export const deskAt = (rung: Challenge): EditingContext => ({
-  key: rung.id,
-  rung,
-  first: carriedTo(rung) ?? rung.starter,
+export const createChallengeContext = (challenge: Challenge): EditingContext => ({
+  key: challenge.id,
+  challenge,
+  initialText: getPreviousSolution(challenge) ?? challenge.starter,
 })
 
-const desks = new WeakMap<Player, EditingContext>()
+const contexts = new WeakMap<Player, EditingContext>()
 
-export function seat(work: Workspace, desk: EditingContext): Workspace {
-  desks.set(work.player, desk)
-  return work
+export function withEditingContext(workspace: Workspace, context: EditingContext): Workspace {
+  contexts.set(workspace.player, context)
+  return workspace
 }
 
-/** Of work that came by a link or a file, it is found out here. What is not known to be one's own gets a new sheet, and overwrites none. */
-export function deskOf(work: Workspace): EditingContext {
-  const desk = desks.get(work.player) ?? recognised(work)
-  desks.set(work.player, desk)
-  return desk
+/** Returns the editing context, inferring it if needed. Unknown programs get a new key and overwrite nothing. */
+export function getEditingContext(workspace: Workspace): EditingContext {
+  const context = contexts.get(workspace.player) ?? inferContext(workspace)
+  contexts.set(workspace.player, context)
+  return context
 }
 
-/** After a reload the address names the sheet, whose text may be newer than the link's. It counts for the first work only. */
-let reloadedAt = wasLoadedAgain() ? workshopAddress.read() : null
+/** Key of the program that was open before a page reload. Its stored text may be newer than the link's. */
+let keyAtReload = wasReloaded() ? workshopParam.read() : null
 
-function wasLoadedAgain(): boolean {
+function wasReloaded(): boolean {
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   return navigation !== undefined && navigation.type !== 'navigate'
 }
 
-function recognised(work: Workspace): EditingContext {
-  const [first, rung] = [programOf(work), findChallengeForScenario(work.origin)]
-  const fits = ({ key, scenario }: StoredProgram) =>
-    key === rung?.id || (scenario as { id?: unknown } | null | undefined)?.id === work.origin.id
-  const sheets = latestFirst(useSheets.getState().all).filter(fits)
-  const sheet = sheets.find(({ key }) => key === reloadedAt) ?? sheets.find(({ played }) => played === first)
-  reloadedAt = null
-  if (sheet) return rung?.id === sheet.key ? deskAt(rung) : { key: sheet.key, rung, first }
-  if (!rung) return { key: freshKey(), rung, first }
-  const own = deskAt(rung)
-  // In a lecture, the program to begin with stands for whatever one has made of it.
-  const isOwn = (first === own.first && !sheetAt(own.key)) || (first === rung.starter && isLecturePart(work))
-  return isOwn ? own : { key: freshKey(), rung, first }
+function inferContext(workspace: Workspace): EditingContext {
+  const [text, challenge] = [getProgramText(workspace), findChallengeForScenario(workspace.origin)]
+  const matchesScenario = ({ key, scenario }: StoredProgram) =>
+    key === challenge?.id || (scenario as { id?: unknown } | null | undefined)?.id === workspace.origin.id
+  const candidates = sortProgramsByRecency(useStoredPrograms.getState().programs).filter(matchesScenario)
+  const stored = candidates.find(({ key }) => key === keyAtReload) ?? candidates.find(({ played }) => played === text)
+  keyAtReload = null
+  if (stored)
+    return challenge?.id === stored.key
+      ? createChallengeContext(challenge)
+      : { key: stored.key, challenge, initialText: text }
+  if (!challenge) return { key: createProgramKey(), challenge, initialText: text }
+  const own = createChallengeContext(challenge)
+  // In a lecture, the starter program opens the user's own attempt.
+  const isOwn =
+    (text === own.initialText && !getStoredProgram(own.key)) || (text === challenge.starter && isLecturePart(workspace))
+  return isOwn ? own : { key: createProgramKey(), challenge, initialText: text }
 }
 
-/** Changes the desk's sheet, or begins it. */
-export function write(desk: EditingContext, work: Workspace, change: Partial<StoredProgram>): void {
-  const { origin, hasCustomText: hasSentWords = false } = work
-  keep({
-    key: desk.key,
-    text: desk.first,
-    played: programOf(work),
-    ...sheetAt(desk.key),
-    title: desk.rung?.title ?? origin.title,
-    ...(!isOnLadder(desk) && { scenario: origin, hasSentWords }),
+/** Updates the context's stored program, creating it if needed. */
+export function updateProgram(context: EditingContext, workspace: Workspace, change: Partial<StoredProgram>): void {
+  const { origin, hasCustomText = false } = workspace
+  storeProgram({
+    key: context.key,
+    text: context.initialText,
+    played: getProgramText(workspace),
+    ...getStoredProgram(context.key),
+    title: context.challenge?.title ?? origin.title,
+    ...(!isOwnAttempt(context) && { scenario: origin, hasSentWords: hasCustomText }),
     ...change,
   })
 }
 
-/** Another text takes the place of one's own, which is kept beside it. */
-export function writeOver(desk: EditingContext, work: Workspace, text: string): void {
-  const sheet = sheetAt(desk.key)
-  const others = [...useSheets.getState().all.values()].filter(({ key }) => key !== desk.key)
-  const known = [text, desk.rung?.starter, ...others.map((other) => other.text)]
-  if (sheet && !known.includes(sheet.text)) {
-    const { title } = sheet
-    const scenario = sheet.scenario ?? (desk.rung ? buildChallengeScenario(desk.rung, sheet.played) : work.origin)
-    keep({ ...sheet, key: freshKey(), title: strings.earlier({ title }), scenario })
+/** Replaces the program's text, and saves the old text as a separate program unless a copy exists. */
+export function overwriteProgram(context: EditingContext, workspace: Workspace, text: string): void {
+  const stored = getStoredProgram(context.key)
+  const others = [...useStoredPrograms.getState().programs.values()].filter(({ key }) => key !== context.key)
+  const known = [text, context.challenge?.starter, ...others.map((other) => other.text)]
+  if (stored && !known.includes(stored.text)) {
+    const { title } = stored
+    const scenario =
+      stored.scenario ??
+      (context.challenge ? buildChallengeScenario(context.challenge, stored.played) : workspace.origin)
+    storeProgram({ ...stored, key: createProgramKey(), title: strings.earlier({ title }), scenario })
   }
-  write(desk, work, { text })
+  updateProgram(context, workspace, { text })
 }
 
-export interface DeskProps {
-  readonly desk: EditingContext
-  /** As it stands in the editor. */
+export interface ProgramEditingProps {
+  readonly context: EditingContext
   readonly text: string
 }
 
-/** Says that the text before it is kept, and offers it back. */
-export function replaceText({ desk, text }: DeskProps, work: Workspace, other: string): void {
-  writeOver(desk, work, other)
-  useUi.getState().showToast({ text: strings.replaced(), undo: () => write(desk, work, { text }) })
+/** Replaces the program's text and shows a toast with Undo. */
+export function replaceProgramText(
+  { context, text }: ProgramEditingProps,
+  workspace: Workspace,
+  newText: string,
+): void {
+  overwriteProgram(context, workspace, newText)
+  useUi.getState().showToast({ text: strings.replaced(), undo: () => updateProgram(context, workspace, { text }) })
 }

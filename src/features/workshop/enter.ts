@@ -1,12 +1,14 @@
 import { useUi } from '../../ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '../../ui/state/workspace.ts'
 
-/** The ways into the workshop: all that the lab knows of it before it is opened. */
+/** Entry points of the workshop. The rest of it is loaded lazily. */
 
-/** `asked`: a rung by its number or id, or the key of a program that is kept; empty: where one has left off. Throws a `ScenarioError`. */
-export const openWorkshop = async (asked: string): Promise<Workspace> => (await import('./open.ts')).openAsked(asked)
+/** Lazily loads and calls `openWorkshopTarget`. Throws `ScenarioError` if nothing matches `target`. */
+export const loadWorkshopTarget = async (target: string): Promise<Workspace> =>
+  (await import('./open-program.ts')).openWorkshopTarget(target)
 
-export function enterWorkshop(opener: WorkspaceOpener, asked = ''): void {
+/** Closes any drawer and opens a challenge or stored program. An empty `target` resumes the latest challenge. */
+export function enterWorkshop(opener: WorkspaceOpener, target = ''): void {
   useUi.getState().openDrawer(null)
-  void opener.workspace(() => openWorkshop(asked))
+  void opener.workspace(() => loadWorkshopTarget(target))
 }

@@ -1,98 +1,98 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { ask, dismissAll } from './grader-pool.ts'
+import { runGraderJob, terminateGraders } from './grader-pool.ts'
 
 const CORES = 2
 
-let hired: FakeWorker[] = []
+let workers: FakeWorker[] = []
 
 class FakeWorker extends EventTarget {
   readonly terminate = vi.fn<() => void>()
-  /** Comlink posts a last message whenever the collector takes its proxy, which may be in another test. */
+  /** Comlink posts a release message when its proxy is garbage-collected, possibly during another test. */
   readonly postMessage = vi.fn<() => void>()
 
   constructor() {
     super()
-    hired.push(this)
+    workers.push(this)
   }
 }
 
-const alive = () => hired.filter(({ terminate }) => terminate.mock.calls.length === 0).length
+const countAlive = () => workers.filter(({ terminate }) => terminate.mock.calls.length === 0).length
 
-/** A job that ends when it is told to. */
-function asked(signal?: AbortSignal) {
-  const job = { hasBegun: false, end: (): void => undefined, fate: 'open' }
+/** Submits a job that runs until its `end` is called. */
+function submitJob(signal?: AbortSignal) {
+  const job = { hasStarted: false, end: (): void => undefined, status: 'open' }
   const work = () =>
     new Promise<void>((resolve) => {
-      job.hasBegun = true
+      job.hasStarted = true
       job.end = resolve
     })
-  void ask(work, signal).then(
-    () => (job.fate = 'done'),
-    () => (job.fate = 'rejected'),
+  void runGraderJob(work, signal).then(
+    () => (job.status = 'done'),
+    () => (job.status = 'rejected'),
   )
   return job
 }
 
-const settled = () => vi.advanceTimersByTimeAsync(0)
+const flush = () => vi.advanceTimersByTimeAsync(0)
 
-async function end(...jobs: readonly ReturnType<typeof asked>[]): Promise<void> {
+async function end(...jobs: readonly ReturnType<typeof submitJob>[]): Promise<void> {
   for (const job of jobs) job.end()
-  await settled()
+  await flush()
 }
 
 beforeEach(() => {
-  hired = []
+  workers = []
   vi.useFakeTimers()
   vi.stubGlobal('Worker', FakeWorker)
   vi.stubGlobal('navigator', { hardwareConcurrency: CORES })
 })
 
 afterEach(() => {
-  dismissAll()
+  terminateGraders()
   vi.useRealTimers()
   vi.unstubAllGlobals()
 })
 
-test('no more jobs run than there are cores, and the next one gets the worker that is free', async () => {
-  const [first, second, third] = [asked(), asked(), asked()]
-  await settled()
-  expect([first.hasBegun, second.hasBegun, third.hasBegun]).toEqual([true, true, false])
+test('runs at most one job per core and reuses a freed worker', async () => {
+  const [first, second, third] = [submitJob(), submitJob(), submitJob()]
+  await flush()
+  expect([first.hasStarted, second.hasStarted, third.hasStarted]).toEqual([true, true, false])
   await end(second)
-  expect([second.fate, third.hasBegun, hired.length]).toEqual(['done', true, CORES])
+  expect([second.status, third.hasStarted, workers.length]).toEqual(['done', true, CORES])
   await end(first, third)
 })
 
-test('a job that is no longer wanted never begins, and gives its turn to the next', async () => {
-  const typing = new AbortController()
-  const [first, second, stale, fresh] = [asked(), asked(), asked(typing.signal), asked()]
-  typing.abort()
+test('skips a job that is cancelled while queued', async () => {
+  const abort = new AbortController()
+  const [first, second, stale, fresh] = [submitJob(), submitJob(), submitJob(abort.signal), submitJob()]
+  abort.abort()
   await end(first)
-  expect([stale.fate, stale.hasBegun, fresh.hasBegun]).toEqual(['rejected', false, true])
+  expect([stale.status, stale.hasStarted, fresh.hasStarted]).toEqual(['rejected', false, true])
   await end(second, fresh)
 })
 
-test('of jobs that are stopped, one that ends soon keeps its worker, and an endless one loses it', async () => {
-  const typing = new AbortController()
-  const [short, endless] = [asked(typing.signal), asked(typing.signal)]
-  typing.abort()
-  await settled()
-  expect([short.fate, endless.fate, alive()]).toEqual(['rejected', 'rejected', 2])
+test("terminates a cancelled job's worker only if the job outlasts the grace period", async () => {
+  const abort = new AbortController()
+  const [short, endless] = [submitJob(abort.signal), submitJob(abort.signal)]
+  abort.abort()
+  await flush()
+  expect([short.status, endless.status, countAlive()]).toEqual(['rejected', 'rejected', 2])
   await end(short)
   await vi.runAllTimersAsync()
-  expect(alive()).toBe(1)
+  expect(countAlive()).toBe(1)
 })
 
-test('a worker that dies fails its job, and a new one takes the next', async () => {
-  const [first, second, third] = [asked(), asked(), asked()]
-  hired[0]?.dispatchEvent(new Event('error'))
-  await settled()
-  expect([first.fate, third.hasBegun, hired.length, alive()]).toEqual(['rejected', true, 3, CORES])
+test('rejects the job of a crashed worker and starts a new worker for the next job', async () => {
+  const [first, second, third] = [submitJob(), submitJob(), submitJob()]
+  workers[0]?.dispatchEvent(new Event('error'))
+  await flush()
+  expect([first.status, third.hasStarted, workers.length, countAlive()]).toEqual(['rejected', true, 3, CORES])
   await end(second, third)
 })
 
-test('a worker that is at work when the workshop closes goes when its job is done', async () => {
-  const job = asked()
-  dismissAll()
+test('terminateGraders lets a busy worker finish its job, then terminates it', async () => {
+  const job = submitJob()
+  terminateGraders()
   await end(job)
-  expect([job.fate, alive()]).toEqual(['done', 0])
+  expect([job.status, countAlive()]).toEqual(['done', 0])
 })

@@ -3,126 +3,130 @@ import type { Challenge } from '../../content/challenges/challenge.ts'
 import { GRADING_RUNS, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { createWorkerClient, getWorkerCount, type WorkerClient } from '../../ui/browser/worker-client.ts'
 import { strings } from './strings.ts'
-import type { Judge } from './worker.ts'
+import type { GraderApi } from './worker.ts'
 
-const WORKERS_MOST = 4
+const MAX_WORKERS = 4
 
-/** A worker whose job is no longer wanted may finish it for so long: a new one would take twice as long over its first runs. */
+/** Grace period before a cancelled job's worker is terminated. A new worker starts at half speed. */
 const GRACE_MS = 500
 
-/** They have the interpreter at hand and their code is compiled, so the next verdict comes sooner. */
-let idle: WorkerClient<Judge>[] = []
+/** Idle workers, reused because their interpreter is already loaded and JIT-compiled. */
+let idle: WorkerClient<GraderApi>[] = []
 
-/** Those that are at work go when their job is done. */
-export function dismissAll(): void {
-  for (const { terminate: dismiss } of idle) dismiss()
+/** Terminates the idle workers now, and the busy ones when their jobs finish. */
+export function terminateGraders(): void {
+  for (const { terminate } of idle) terminate()
   idle = []
 }
 
-let atWork = 0
+let activeJobs = 0
 const waiting: (() => void)[] = []
 
-/** No more jobs at once than there are cores: one more would need a new worker, and slow the others. */
-async function inItsTurn<Result>(job: () => Promise<Result>): Promise<Result> {
-  if (atWork < getWorkerCount(WORKERS_MOST)) atWork++
-  else await new Promise<void>((begin) => waiting.push(begin))
+/** Runs at most one job per core. More would need a new worker and slow down the others. */
+async function withConcurrencyLimit<Result>(job: () => Promise<Result>): Promise<Result> {
+  if (activeJobs < getWorkerCount(MAX_WORKERS)) activeJobs++
+  else await new Promise<void>((resolve) => waiting.push(resolve))
   try {
     return await job()
   } finally {
     const next = waiting.shift()
     if (next) next()
-    else atWork--
+    else activeJobs--
   }
 }
 
-/** What `doing` comes to, unless `signal` came `graceMs` before: then it is rejected. */
-async function unlessStopped<Result>(doing: Promise<Result>, signal: AbortSignal | undefined, graceMs = 0) {
-  const listening = new AbortController()
-  const stopped = new Promise<never>((_, reject) => {
+/** Settles like `promise`, but rejects `graceMs` after `signal` aborts. */
+async function raceWithAbort<Result>(promise: Promise<Result>, signal: AbortSignal | undefined, graceMs = 0) {
+  const cleanup = new AbortController()
+  const aborted = new Promise<never>((_, reject) => {
     const stop = () => reject(signal?.reason as Error)
-    signal?.addEventListener('abort', graceMs > 0 ? () => setTimeout(stop, graceMs) : stop, listening)
+    signal?.addEventListener('abort', graceMs > 0 ? () => setTimeout(stop, graceMs) : stop, cleanup)
   })
   try {
-    return await Promise.race([doing, stopped])
+    return await Promise.race([promise, aborted])
   } finally {
-    listening.abort()
+    cleanup.abort()
   }
 }
 
-type Job<Result> = (judge: Remote<Judge>) => Promise<Result>
+type Job<Result> = (grader: Remote<GraderApi>) => Promise<Result>
 
-async function byWorker<Result>(job: Job<Result>, signal?: AbortSignal): Promise<Result> {
+async function runInWorker<Result>(job: Job<Result>, signal?: AbortSignal): Promise<Result> {
   signal?.throwIfAborted()
-  const home = idle
-  const judge =
-    home.pop() ?? createWorkerClient<Judge>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
+  const pool = idle
+  const grader =
+    pool.pop() ?? createWorkerClient<GraderApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
   try {
-    const result = await judge.guard(unlessStopped(job(judge.api), signal, GRACE_MS))
-    if (home === idle) idle.push(judge)
-    else judge.terminate()
+    const result = await grader.guard(raceWithAbort(job(grader.api), signal, GRACE_MS))
+    if (pool === idle) idle.push(grader)
+    else grader.terminate()
     return result
   } catch (error) {
-    judge.terminate()
+    grader.terminate()
     throw error
   }
 }
 
-/** Has a worker do it. With `signal` the promise is rejected at once. */
-export async function ask<Result>(job: Job<Result>, signal?: AbortSignal): Promise<Result> {
+/** Runs a job in a pooled worker. Rejects immediately if `signal` aborts. */
+export async function runGraderJob<Result>(job: Job<Result>, signal?: AbortSignal): Promise<Result> {
   signal?.throwIfAborted()
-  return unlessStopped(
-    inItsTurn(() => byWorker(job, signal)),
+  return raceWithAbort(
+    withConcurrencyLimit(() => runInWorker(job, signal)),
     signal,
   )
 }
 
-/** The first run of a text that was still being typed. Undefined: it came to nothing. */
-let early:
-  | { readonly rung: Challenge; readonly text: string; readonly trial: Promise<GradedRun | undefined> }
+/** Prefetched first run of a draft. `result` is `undefined` if it failed or was cancelled. */
+let draft:
+  | { readonly challenge: Challenge; readonly text: string; readonly result: Promise<GradedRun | undefined> }
   | undefined
 
-/** Begins on the first run of a text that may soon be asked for. */
-export function tryEarly(rung: Challenge, text: string, signal: AbortSignal): void {
-  early = { rung, text, trial: ask((judge) => judge.tryDraft(rung, text), signal).catch(() => undefined) }
+/** Starts grading run 1 of a draft that will probably be graded soon. */
+export function prefetchFirstRun(challenge: Challenge, text: string, signal: AbortSignal): void {
+  draft = {
+    challenge,
+    text,
+    result: runGraderJob((grader) => grader.gradeDraft(challenge, text), signal).catch(() => undefined),
+  }
 }
 
-async function tryRun(rung: Challenge, text: string, run: number, signal: AbortSignal): Promise<GradedRun> {
-  const known = run === 1 && early?.rung === rung && early.text === text ? await early.trial : undefined
-  return known ?? ask((judge) => judge.tryRun(rung, text, run), signal)
+async function gradeOneRun(challenge: Challenge, text: string, run: number, signal: AbortSignal): Promise<GradedRun> {
+  const cached = run === 1 && draft?.challenge === challenge && draft.text === text ? await draft.result : undefined
+  return cached ?? runGraderJob((grader) => grader.gradeRun(challenge, text, run), signal)
 }
 
-/** The runs of a rung by their place; undefined: not judged yet. */
-export type Trials = readonly (GradedRun | undefined)[]
+/** Results of a challenge's runs, in order. `undefined` means not graded yet. */
+export type GradingResults = readonly (GradedRun | undefined)[]
 
-export const noTrials: Trials = Array.from({ length: GRADING_RUNS })
+export const EMPTY_GRADING_RESULTS: GradingResults = Array.from({ length: GRADING_RUNS })
 
-/** Judges all runs of a rung, side by side. `heard` is told after each, and its worker waits for it. */
-export async function tryAll(
-  rung: Challenge,
+/** Grades all runs of a challenge in parallel. Awaits `onProgress` after each run. */
+export async function gradeAllRuns(
+  challenge: Challenge,
   text: string,
   signal: AbortSignal,
-  heard?: (trials: Trials) => Promise<void>,
-): Promise<Trials> {
-  let trials = noTrials
-  const places = noTrials.keys()
-  const work = async () => {
-    for (const place of places) {
-      const trial = await tryRun(rung, text, place + 1, signal)
-      trials = trials.with(place, trial)
-      await heard?.(trials)
+  onProgress?: (results: GradingResults) => Promise<void>,
+): Promise<GradingResults> {
+  let results = EMPTY_GRADING_RESULTS
+  const indices = EMPTY_GRADING_RESULTS.keys()
+  const drain = async () => {
+    for (const index of indices) {
+      const graded = await gradeOneRun(challenge, text, index + 1, signal)
+      results = results.with(index, graded)
+      await onProgress?.(results)
     }
   }
-  await Promise.all(Array.from({ length: getWorkerCount(WORKERS_MOST) }, work))
-  return trials
+  await Promise.all(Array.from({ length: getWorkerCount(MAX_WORKERS) }, drain))
+  return results
 }
 
-export const undecidedIn = (trials: Trials): number => trials.filter((trial) => trial?.holds === null).length
+export const countUndecidedRuns = (results: GradingResults): number =>
+  results.filter((run) => run?.holds === null).length
 
-export const heldIn = (trials: Trials): number => trials.filter((trial) => trial?.holds === true).length
+export const countPassedRuns = (results: GradingResults): number => results.filter((run) => run?.holds === true).length
 
-/** Counts the runs that have been graded so far, in words. */
-export function tallyOf(trials: Trials): string {
-  const tally = strings.tally({ held: heldIn(trials), count: trials.filter(Boolean).length })
-  const count = undecidedIn(trials)
-  return count === 0 ? tally : strings.tallyUndecided({ tally, count })
+export function formatGradingSummary(results: GradingResults): string {
+  const summary = strings.tally({ held: countPassedRuns(results), count: results.filter(Boolean).length })
+  const count = countUndecidedRuns(results)
+  return count === 0 ? summary : strings.tallyUndecided({ tally: summary, count })
 }

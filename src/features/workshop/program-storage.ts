@@ -2,39 +2,39 @@ import { create } from 'zustand'
 import { isRecord } from '../../core/engine/errors.ts'
 import { tryParseJson, webStorageItem } from '../../ui/browser/web-storage.ts'
 
-/** The programs that somebody has written. Each is kept in this browser under a key of its own, so that no tab overwrites another's. */
+/** Stores the user's programs in `localStorage`, one key each, so that tabs do not overwrite each other. */
 
 export interface StoredProgram {
-  /** That of a rung, for one's own program on it. */
+  /** The challenge id for the user's own attempt at a challenge, otherwise a random key. */
   readonly key: string
   readonly title: string
-  /** As it was typed last. */
+  /** The latest editor text. */
   readonly text: string
-  /** The last text that could be played. */
+  /** The last text that could be run. */
   readonly played: string
-  /** The last text that held in all runs of its rung. */
+  /** The last text that passed all runs of its challenge. */
   readonly solution?: string | undefined
-  /** Where it is played, unless its key says so. Whoever opens it reads it first. */
+  /** The scenario that the program runs in, unless `key` names a challenge. Must be validated before use. */
   readonly scenario?: unknown
-  /** It began as somebody else's, and so did the words of its scenario. */
+  /** True if the program came from another user, so that the text in its scenario is untrusted. */
   readonly hasSentWords?: boolean
-  /** In ms since 1970. */
+  /** Unix time in ms. */
   readonly savedAt: number
 }
 
-interface Sheets {
-  readonly all: ReadonlyMap<string, StoredProgram>
-  /** The browser did not take the last one: it lasts as long as the page. */
-  readonly isRefused: boolean
+interface ProgramStore {
+  readonly programs: ReadonlyMap<string, StoredProgram>
+  /** True if the last write to storage failed, so that the program exists only in memory. */
+  readonly hasSaveFailed: boolean
 }
 
 const PREFIX = 'faultline.program.'
-const placeOf = (key: string) => webStorageItem('localStorage', `${PREFIX}${key}`)
+const getStorageItem = (key: string) => webStorageItem('localStorage', `${PREFIX}${key}`)
 
-function read(key: string): StoredProgram | undefined {
-  const kept = tryParseJson(placeOf(key).read())
-  if (!isRecord(kept)) return undefined
-  const { title, text, played, solution, scenario, hasSentWords, savedAt } = kept
+function readProgram(key: string): StoredProgram | undefined {
+  const stored = tryParseJson(getStorageItem(key).read())
+  if (!isRecord(stored)) return undefined
+  const { title, text, played, solution, scenario, hasSentWords, savedAt } = stored
   if (typeof text !== 'string') return undefined
   return {
     key,
@@ -48,7 +48,7 @@ function read(key: string): StoredProgram | undefined {
   }
 }
 
-function keptKeys(): readonly string[] {
+function listStoredKeys(): readonly string[] {
   try {
     return Object.keys(localStorage).flatMap((key) => (key.startsWith(PREFIX) ? key.slice(PREFIX.length) : []))
   } catch {
@@ -56,44 +56,45 @@ function keptKeys(): readonly string[] {
   }
 }
 
-export const useSheets = create<Sheets>()(() => ({
-  all: new Map(
-    keptKeys()
-      .flatMap((key) => read(key) ?? [])
-      .map((sheet) => [sheet.key, sheet]),
+export const useStoredPrograms = create<ProgramStore>()(() => ({
+  programs: new Map(
+    listStoredKeys()
+      .flatMap((key) => readProgram(key) ?? [])
+      .map((program) => [program.key, program]),
   ),
-  isRefused: false,
+  hasSaveFailed: false,
 }))
 
-export const sheetAt = (key: string): StoredProgram | undefined => useSheets.getState().all.get(key)
+export const getStoredProgram = (key: string): StoredProgram | undefined =>
+  useStoredPrograms.getState().programs.get(key)
 
-export const latestFirst = (all: Sheets['all']): readonly StoredProgram[] =>
-  [...all.values()].toSorted((a, b) => b.savedAt - a.savedAt)
+export const sortProgramsByRecency = (programs: ProgramStore['programs']): readonly StoredProgram[] =>
+  [...programs.values()].toSorted((a, b) => b.savedAt - a.savedAt)
 
-function remember(key: string, sheet: StoredProgram | undefined): void {
-  const all = new Map(useSheets.getState().all)
-  if (sheet) all.set(key, sheet)
-  else all.delete(key)
-  useSheets.setState({ all })
+function updateStore(key: string, program: StoredProgram | undefined): void {
+  const programs = new Map(useStoredPrograms.getState().programs)
+  if (program) programs.set(key, program)
+  else programs.delete(key)
+  useStoredPrograms.setState({ programs })
 }
 
-/** At once, not after a pause: the page may be gone with the next key. */
-export function keep(written: Omit<StoredProgram, 'savedAt'>): void {
-  const sheet = { ...written, savedAt: Date.now() }
-  const [place, json] = [placeOf(sheet.key), JSON.stringify(sheet)]
-  place.write(json)
-  remember(sheet.key, sheet)
-  useSheets.setState({ isRefused: place.read() !== json })
+/** Saves a program immediately. Not debounced, because the page may close after any keystroke. */
+export function storeProgram(fields: Omit<StoredProgram, 'savedAt'>): void {
+  const program = { ...fields, savedAt: Date.now() }
+  const [item, json] = [getStorageItem(program.key), JSON.stringify(program)]
+  item.write(json)
+  updateStore(program.key, program)
+  useStoredPrograms.setState({ hasSaveFailed: item.read() !== json })
 }
 
-export function discard(key: string): void {
-  placeOf(key).write(undefined)
-  remember(key, undefined)
+export function deleteStoredProgram(key: string): void {
+  getStorageItem(key).write(undefined)
+  updateStore(key, undefined)
 }
 
-export const freshKey = (): string => `own-${crypto.getRandomValues(new Uint32Array(1)).join('')}`
+export const createProgramKey = (): string => `own-${crypto.getRandomValues(new Uint32Array(1)).join('')}`
 
-// For as long as the page is there: what another tab writes while the workshop is closed here must not be written over later.
+// Never removed: edits from other tabs must be seen even while the workshop is closed, or they get overwritten.
 globalThis.addEventListener?.('storage', ({ key }) => {
-  if (key?.startsWith(PREFIX)) remember(key.slice(PREFIX.length), read(key.slice(PREFIX.length)))
+  if (key?.startsWith(PREFIX)) updateStore(key.slice(PREFIX.length), readProgram(key.slice(PREFIX.length)))
 })

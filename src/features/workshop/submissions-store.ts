@@ -10,86 +10,90 @@ import { openShareLink } from '../../runtime/share-link/share-run.ts'
 import { findChallengeForScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import { describeUndecided } from '../../view-model/narration/workshop/describe-undecided.ts'
 import { translate } from '../../lib/i18n.ts'
-import { ask, heldIn, tallyOf, tryAll } from './grader-pool.ts'
+import { runGraderJob, countPassedRuns, formatGradingSummary, gradeAllRuns } from './grader-pool.ts'
 import { strings } from './strings.ts'
 import { yieldToBrowser } from '../../ui/state/time-slicing.ts'
 
-/** A program that was handed in for a rung. Nothing but its text is taken from a link: the runs are the rung's own. */
-export interface HandIn {
-  readonly rung: Challenge
-  /** The link, or the file with its name: what comes twice is listed once. */
+/** A program submitted for a challenge. Only the program text is used; the runs come from the challenge. */
+export interface ProgramSubmission {
+  readonly challenge: Challenge
+  /** Deduplication key: the link, or the file's name and content. */
   readonly key: string
   readonly name: string
   readonly why?: string
-  /** Left out until it is judged. */
+  /** Summary of the grade. Absent until graded. */
   readonly result?: string
-  readonly held?: number
-  /** The first run with a violation, else the first undecided run, else the first of all. */
-  readonly run?: Scenario
+  readonly passedCount?: number
+  /** The first run with a violation, otherwise the first undecided run, otherwise run 1. */
+  readonly worstRun?: Scenario
 }
 
-/** As long as the page is there. */
-export const useHandIns = create<{ readonly all: readonly HandIn[] }>()(() => ({ all: [] }))
+/** Store of the programs submitted for grading. Kept in memory only. */
+export const useProgramSubmissions = create<{ readonly submissions: readonly ProgramSubmission[] }>()(() => ({
+  submissions: [],
+}))
 
-type Program = Pick<HandIn, 'why'> & { readonly text: string; readonly name?: string }
+type SubmittedProgram = Pick<ProgramSubmission, 'why'> & { readonly text: string; readonly name?: string }
 
-let judging = Promise.resolve()
+let queue = Promise.resolve()
 
-/** They are judged one after the other. */
-function take(handIn: HandIn, read: () => Promise<Program>): void {
-  const isIt = ({ rung, key }: HandIn) => rung === handIn.rung && key === handIn.key
-  if (useHandIns.getState().all.some(isIt)) return
-  useHandIns.setState(({ all }) => ({ all: [...all, handIn] }))
-  const learn = (more: Partial<HandIn>) =>
-    useHandIns.setState(({ all }) => ({ all: all.map((each) => (isIt(each) ? { ...each, ...more } : each)) }))
-  const judge = async () => {
+/** Adds a submission unless it is a duplicate. Submissions are graded one at a time. */
+function enqueue(submission: ProgramSubmission, read: () => Promise<SubmittedProgram>): void {
+  const isSame = ({ challenge, key }: ProgramSubmission) => challenge === submission.challenge && key === submission.key
+  if (useProgramSubmissions.getState().submissions.some(isSame)) return
+  useProgramSubmissions.setState(({ submissions }) => ({ submissions: [...submissions, submission] }))
+  const update = (patch: Partial<ProgramSubmission>) =>
+    useProgramSubmissions.setState(({ submissions }) => ({
+      submissions: submissions.map((other) => (isSame(other) ? { ...other, ...patch } : other)),
+    }))
+  const process = async () => {
     try {
-      const { text, ...said } = await read()
-      learn(said)
-      learn(await judged(handIn.rung, text))
+      const { text, ...details } = await read()
+      update(details)
+      update(await gradeProgram(submission.challenge, text))
     } catch (error) {
-      learn({ result: translate(error instanceof Error ? error.message : String(error)) })
+      update({ result: translate(error instanceof Error ? error.message : String(error)) })
     }
   }
-  judging = judging.then(yieldToBrowser).then(judge)
+  queue = queue.then(yieldToBrowser).then(process)
 }
 
-async function judged(rung: Challenge, text: string): Promise<Partial<HandIn>> {
-  const trials = await tryAll(rung, text, new AbortController().signal)
-  const shown = trials.find((trial) => trial?.violation) ?? trials.find((trial) => !trial?.holds) ?? trials[0]
-  const failure = shown?.violation && (await ask((judge) => judge.tell(shown)))
-  const undecided = shown?.holds === null ? describeUndecided(trials, await loadProtocolFor(shown.scenario)) : []
-  const result = [`${tallyOf(trials)}.`, ...(failure ? [failure.headline] : undecided)].join(' ')
-  return { held: heldIn(trials), result, ...(shown && { run: shown.scenario }) }
+async function gradeProgram(challenge: Challenge, text: string): Promise<Partial<ProgramSubmission>> {
+  const results = await gradeAllRuns(challenge, text, new AbortController().signal)
+  const worst = results.find((graded) => graded?.violation) ?? results.find((graded) => !graded?.holds) ?? results[0]
+  const failure = worst?.violation && (await runGraderJob((grader) => grader.report(worst)))
+  const undecided = worst?.holds === null ? describeUndecided(results, await loadProtocolFor(worst.scenario)) : []
+  const result = [`${formatGradingSummary(results)}.`, ...(failure ? [failure.headline] : undecided)].join(' ')
+  return { passedCount: countPassedRuns(results), result, ...(worst && { worstRun: worst.scenario }) }
 }
 
-function programIn(scenario: Scenario, rung: Challenge): string {
-  if (!scenario.program || findChallengeForScenario(scenario) !== rung)
-    throw new Error(strings.elsewhere({ title: scenario.title }))
+function extractProgramText(scenario: Scenario, challenge: Challenge): string {
+  if (!scenario.program || findChallengeForScenario(scenario) !== challenge)
+    throw new Error(strings.wrongChallenge({ title: scenario.title }))
   return scenario.program.text
 }
 
-/** How many links there are in the text, whatever is around them. */
-export function takeLinks(rung: Challenge, text: string): number {
+/** Adds a submission for each share link in `text`. Returns the number of links. */
+export function addSubmissionLinks(challenge: Challenge, text: string): number {
   const links = findShareLinks(text)
-  for (const { link, label: beside } of links) {
-    take({ rung, key: link, name: beside || strings.noName() }, async () => {
+  for (const { link, label } of links) {
+    enqueue({ challenge, key: link, name: label || strings.noName() }, async () => {
       const { scenario, handedIn } = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
-      return { ...handedIn, text: programIn(scenario, rung) }
+      return { ...handedIn, text: extractProgramText(scenario, challenge) }
     })
   }
   return links.length
 }
 
-/** A program as text, a run as the page saves it, or any text with links. */
-export async function takeFile(rung: Challenge, file: File): Promise<void> {
+/** Adds submissions from a file: program source, scenario JSON, or any text that contains share links. */
+export async function addSubmissionFile(challenge: Challenge, file: File): Promise<void> {
   const { name } = file
   const content = file.size > inputLimits.workFileBytes ? undefined : await file.text().catch(() => undefined)
-  if (content !== undefined && !/\.js(?:on)?$/i.test(name) && takeLinks(rung, content) > 0) return
-  take({ rung, key: `${name} ${content}`, name }, async () => {
-    const text = content?.startsWith('{') ? programIn(parseScenario(JSON.parse(content)), rung) : content
+  if (content !== undefined && !/\.js(?:on)?$/i.test(name) && addSubmissionLinks(challenge, content) > 0) return
+  enqueue({ challenge, key: `${name} ${content}`, name }, async () => {
+    const text = content?.startsWith('{') ? extractProgramText(parseScenario(JSON.parse(content)), challenge) : content
     if (text === undefined || text.length > inputLimits.programChars) {
-      throw new Error(strings.noProgram({ name, most: inputLimits.programChars }))
+      throw new Error(strings.invalidFile({ name, most: inputLimits.programChars }))
     }
     return { text }
   })

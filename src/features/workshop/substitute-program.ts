@@ -8,35 +8,40 @@ import { omit } from '../../lib/omit.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
 
-/** A scenario of the library with a program in place of its protocol. */
-export interface InPlace {
+/** A library scenario whose protocol has been replaced by a program. */
+export interface SubstitutedScenario {
   readonly scenario: Scenario
-  /** How many lines of its script name messages, timers or settings of the built-in protocol, and are gone. */
-  readonly leftOut: number
+  /** Number of interventions dropped because they name the built-in protocol's messages, timers or settings. */
+  readonly omittedCount: number
 }
 
 /**
- * Takes the servers, the network, the requests and the faults, and nothing that is said or expected of the built-in run. `election`: the
- * timer of the program that rings wherever the script has a server stand for election. Undefined where the program cannot take that place:
- * servers have different jobs, it does not serve what is asked, or nothing is left to happen.
+ * Adapts a library scenario to a program, keeping its nodes, network, workload and faults. Scripted election timeouts
+ * fire the program's `electionTimer`.
+ *
+ * Returns `undefined` if nodes have distinct roles, the program does not serve the workload, or nothing would happen.
  */
-export function inPlace(given: Scenario, protocol: Protocol, election: string | undefined): InPlace | undefined {
-  const { nodes, clients, network, seed, endMs, quietMs, pace, workload = [], knobs = {} } = given
-  const hasJobs = [nodes, clients].some((all) => typeof all === 'object' && all.some(({ role }) => role))
-  const script = given.script.flatMap((line) => carriedOver(line, election))
-  const leftOut = given.script.length - script.length
-  const hasElections = script.some((line) => line.do === 'timeout')
-  if (hasJobs || (workload.length === 0 && !hasElections)) return undefined
-  const title = translate(given.title)
+export function substituteProgram(
+  original: Scenario,
+  protocol: Protocol,
+  electionTimer: string | undefined,
+): SubstitutedScenario | undefined {
+  const { nodes, clients, network, seed, endMs, quietMs, pace, workload = [], knobs = {} } = original
+  const hasRoles = [nodes, clients].some((list) => typeof list === 'object' && list.some(({ role }) => role))
+  const script = original.script.flatMap((intervention) => adaptIntervention(intervention, electionTimer))
+  const omittedCount = original.script.length - script.length
+  const hasElections = script.some((intervention) => intervention.do === 'timeout')
+  if (hasRoles || (workload.length === 0 && !hasElections)) return undefined
+  const title = translate(original.title)
   const scenario: Scenario = {
     v: 1,
-    id: `own-${given.id}`,
-    title: strings.inTitle({ title }),
+    id: `own-${original.id}`,
+    title: strings.libraryTitle({ title }),
     chapter: strings.workshop(),
-    question: strings.inQuestion({ title }),
+    question: strings.libraryQuestion({ title }),
     sources: [],
     ...toProgramFields(protocol.source?.text ?? ''),
-    knobs: Object.fromEntries(Object.entries(knobs).filter(([name]) => CLIENTS_OWN.includes(name))),
+    knobs: Object.fromEntries(Object.entries(knobs).filter(([name]) => CLIENT_KNOBS.includes(name))),
     nodes: typeof nodes === 'number' ? nodes : nodes.map((node) => omit(node, 'disk')),
     ...(clients !== undefined && { clients }),
     ...(network && { network }),
@@ -48,17 +53,18 @@ export function inPlace(given: Scenario, protocol: Protocol, election: string | 
     script,
     expect: [],
   }
-  return isPlayable(scenario, protocol) ? { scenario, leftOut } : undefined
+  return isPlayable(scenario, protocol) ? { scenario, omittedCount } : undefined
 }
 
-/** Clients are the same under every protocol, and so are these settings. */
-const CLIENTS_OWN = ['clientTimeoutMs', 'clientRetries']
+/** Client settings, which apply to every protocol. */
+const CLIENT_KNOBS = ['clientTimeoutMs', 'clientRetries']
 
-const ofProtocol: readonly Intervention['do'][] = ['drop', 'duplicate', 'hold', 'release', 'tamper', 'set']
+const protocolSpecificKinds: readonly Intervention['do'][] = ['drop', 'duplicate', 'hold', 'release', 'tamper', 'set']
 
-function carriedOver(line: Intervention, election: string | undefined): readonly Intervention[] {
-  if (line.do === 'timeout') return line.timer === 'election' && election ? [{ ...line, timer: election }] : []
-  return ofProtocol.includes(line.do) || 'type' in line ? [] : [line]
+function adaptIntervention(intervention: Intervention, electionTimer: string | undefined): readonly Intervention[] {
+  if (intervention.do === 'timeout')
+    return intervention.timer === 'election' && electionTimer ? [{ ...intervention, timer: electionTimer }] : []
+  return protocolSpecificKinds.includes(intervention.do) || 'type' in intervention ? [] : [intervention]
 }
 
 function isPlayable(scenario: Scenario, protocol: Protocol): boolean {

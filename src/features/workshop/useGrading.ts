@@ -7,76 +7,86 @@ import type { FailureReport } from '../../view-model/narration/workshop/failure-
 import { describeUndecided } from '../../view-model/narration/workshop/describe-undecided.ts'
 import { createRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
-import { ask, noTrials, tryAll, tryEarly, type Trials } from './grader-pool.ts'
+import {
+  runGraderJob,
+  EMPTY_GRADING_RESULTS,
+  gradeAllRuns,
+  prefetchFirstRun,
+  type GradingResults,
+} from './grader-pool.ts'
 
-/** The shortest story of a failure, and its run, played to the end. */
-export interface Story extends FailureReport {
+/** A minimal failure report with its fully simulated run. */
+export interface GradingFailure extends FailureReport {
   readonly run: Run
 }
 
-/** What is known so far of one text on one rung. */
-export interface Judging {
+/** Grading results so far for one program text on one challenge. */
+export interface GradingState {
   readonly text: string
-  readonly trials: Trials
-  readonly story?: Story
-  /** Why runs are undecided, one paragraph for each reason. */
+  readonly results: GradingResults
+  readonly failure?: GradingFailure
+  /** Why runs are undecided, one paragraph per reason. */
   readonly undecided?: readonly string[]
-  /** Why no more will be known. */
-  readonly trouble?: string
+  readonly error?: string
 }
 
-/** Judges the text in all runs of the rung, and anew whenever it is another. Never returns what was found of an earlier one. */
-export function useGrading(rung: Challenge | undefined, text: string): Judging {
-  const [found, setFound] = useState<Judging>()
+/** Grades `text` against all runs of the challenge, restarting when it changes. Never returns stale results. */
+export function useGrading(challenge: Challenge | undefined, text: string): GradingState {
+  const [state, setState] = useState<GradingState>()
   useEffect(() => {
-    if (!rung) return undefined
-    const stopping = new AbortController()
-    const { signal } = stopping
-    let known: Judging = { text, trials: noTrials }
-    const learn = (more: Partial<Judging>) => {
-      known = { ...known, ...more }
-      if (!signal.aborted) setFound(known)
+    if (!challenge) return undefined
+    const abort = new AbortController()
+    const { signal } = abort
+    let current: GradingState = { text, results: EMPTY_GRADING_RESULTS }
+    const update = (patch: Partial<GradingState>) => {
+      current = { ...current, ...patch }
+      if (!signal.aborted) setState(current)
     }
-    judge(rung, text, signal, learn).catch((error: unknown) => {
-      learn({ trouble: error instanceof Error ? error.message : String(error) })
-      stopping.abort()
+    grade(challenge, text, signal, update).catch((error: unknown) => {
+      update({ error: error instanceof Error ? error.message : String(error) })
+      abort.abort()
     })
-    return () => stopping.abort()
-  }, [rung, text])
-  return found?.text === text ? found : { text, trials: noTrials }
+    return () => abort.abort()
+  }, [challenge, text])
+  return state?.text === text ? state : { text, results: EMPTY_GRADING_RESULTS }
 }
 
-/** Sooner than the pause after which a text is played. */
-const EARLY_MS = 100
+/** Shorter than `DEBOUNCE_MS` in useReplay.ts, so that grading starts before the draft is run. */
+const PREFETCH_DELAY_MS = 100
 
-/** Uses the pause after the last key for the first run of what was typed. */
-export function useHeadStart(rung: Challenge | undefined, typed: string, judged: string): void {
-  const begin = useStableCallback((text: string, signal: AbortSignal) => {
-    if (rung && text !== judged) tryEarly(rung, text, signal)
+/** Starts grading a draft's first run during the debounce delay after the last keystroke. */
+export function useGradingPrefetch(challenge: Challenge | undefined, draft: string, gradedText: string): void {
+  const prefetch = useStableCallback((text: string, signal: AbortSignal) => {
+    if (challenge && text !== gradedText) prefetchFirstRun(challenge, text, signal)
   })
   useEffect(() => {
-    const stopping = new AbortController()
-    const timer = setTimeout(() => begin(typed, stopping.signal), EARLY_MS)
+    const abort = new AbortController()
+    const timer = setTimeout(() => prefetch(draft, abort.signal), PREFETCH_DELAY_MS)
     return () => {
       clearTimeout(timer)
-      stopping.abort()
+      abort.abort()
     }
-  }, [typed, begin])
+  }, [draft, prefetch])
 }
 
-async function judge(rung: Challenge, text: string, signal: AbortSignal, learn: (more: Partial<Judging>) => void) {
-  let isShortened = false
+async function grade(
+  challenge: Challenge,
+  text: string,
+  signal: AbortSignal,
+  update: (patch: Partial<GradingState>) => void,
+) {
+  let isShrinking = false
   const protocol = await loadProtocolFor(toProgramFields(text))
-  await tryAll(rung, text, signal, async (trials) => {
-    learn({ trials, undecided: describeUndecided(trials, protocol) })
-    // The first by number, whichever worker is quicker: the same program is told the same story.
-    const first = trials.find((trial) => !trial || trial.violation)
-    if (!first || isShortened) return
-    isShortened = true
-    const failure = await ask((worker) => worker.shorten(rung, first), signal)
-    if (!failure) return
-    const run = createRun(failure.scenario, protocol)
+  await gradeAllRuns(challenge, text, signal, async (results) => {
+    update({ results, undecided: describeUndecided(results, protocol) })
+    // Use the lowest-numbered failure, not the first to finish, so that the counterexample is deterministic.
+    const first = results.find((graded) => !graded || graded.violation)
+    if (!first || isShrinking) return
+    isShrinking = true
+    const report = await runGraderJob((worker) => worker.shrink(challenge, first), signal)
+    if (!report) return
+    const run = createRun(report.scenario, protocol)
     await runTimeSliced(() => signal.aborted || !run.timeline.advanceStep())
-    learn({ story: { ...failure, run } })
+    update({ failure: { ...report, run } })
   })
 }

@@ -4,49 +4,52 @@ import { ProgramError, type ProgramFailure } from '../../core/engine/user-progra
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
-import { programOf } from './editing-context.ts'
-import { replayed } from './open.ts'
+import { getProgramText } from './editing-context.ts'
+import { replayWithProgram } from './open-program.ts'
 
-const AFTER_LAST_KEY_MS = 400
+const DEBOUNCE_MS = 400
 
-/** The text as it was when typing last paused. */
-export function useSettled(text: string): string {
+export function useDebouncedText(text: string): string {
   const [settled, setSettled] = useState(text)
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(text), AFTER_LAST_KEY_MS)
+    const timer = setTimeout(() => setSettled(text), DEBOUNCE_MS)
     return () => clearTimeout(timer)
   }, [text])
   return settled
 }
 
-/** Why a text cannot be played: a mistake in one of its lines, or something between it and the scenario. */
-export type Problem = { readonly mistake: ProgramFailure } | { readonly sentence: string }
+/** Why a program cannot run: an error on one of its lines, or a mismatch with the scenario. */
+export type ReplayProblem = { readonly failure: ProgramFailure } | { readonly message: string }
 
-/** Throws what is the fault of neither program nor scenario. */
-function problemIn(error: unknown): Problem {
-  if (error instanceof ProgramError) return { mistake: error }
-  if (error instanceof ScenarioError) return { sentence: translate(error.message) }
+/** Converts a program or scenario error. Rethrows any other error. */
+function toProblem(error: unknown): ReplayProblem {
+  if (error instanceof ProgramError) return { failure: error }
+  if (error instanceof ScenarioError) return { message: translate(error.message) }
   throw error
 }
 
-/** Has the run that is shown played again with this text. Where that cannot be done the run stays, and the reason is returned. */
-export function useReplay(work: Workspace, text: string, onPlayed: (work: Workspace) => void): Problem | undefined {
-  const [failed, setFailed] = useState<{ text: string; work: Workspace; problem: Problem }>()
-  const played = useStableCallback(onPlayed)
+/** Reruns the shown run with `text` as its program. On failure, keeps the old run and returns the problem. */
+export function useReplay(
+  workspace: Workspace,
+  text: string,
+  onReplayed: (workspace: Workspace) => void,
+): ReplayProblem | undefined {
+  const [failed, setFailed] = useState<{ text: string; workspace: Workspace; problem: ReplayProblem }>()
+  const notify = useStableCallback(onReplayed)
   useEffect(() => {
-    if (text === programOf(work)) return undefined
-    const stopping = new AbortController()
-    const { signal } = stopping
+    if (text === getProgramText(workspace)) return undefined
+    const abort = new AbortController()
+    const { signal } = abort
     const replay = async () => {
       try {
-        const next = await replayed(work, text, signal)
-        if (!signal.aborted) played(next)
+        const next = await replayWithProgram(workspace, text, signal)
+        if (!signal.aborted) notify(next)
       } catch (error) {
-        if (!signal.aborted) setFailed({ text, work, problem: problemIn(error) })
+        if (!signal.aborted) setFailed({ text, workspace, problem: toProblem(error) })
       }
     }
     void replay()
-    return () => stopping.abort()
-  }, [work, text, played])
-  return failed?.text === text && failed.work === work ? failed.problem : undefined
+    return () => abort.abort()
+  }, [workspace, text, notify])
+  return failed?.text === text && failed.workspace === workspace ? failed.problem : undefined
 }

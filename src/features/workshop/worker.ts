@@ -6,22 +6,23 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { gradeScenario, gradeRun, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { buildFailureReport, buildMinimalFailureReport } from '../../view-model/narration/workshop/failure-report.ts'
 
-/** Judges programs beside the page. It never pauses: whoever wants it to stop ends the worker. */
+/** Web Worker that grades programs. It never yields, so the only way to cancel is to terminate it. */
 
-const judge = {
-  tryRun: async (rung: Challenge, text: string, run: number) =>
-    gradeRun(rung, await loadProtocolFor(toProgramFields(text)), run),
-  /** A text that is half typed can seldom be read, and that is no reason to end this worker. */
-  tryDraft: (rung: Challenge, text: string): Promise<GradedRun | undefined> =>
-    judge.tryRun(rung, text, 1).catch((error: unknown) => {
+const graderApi = {
+  gradeRun: async (challenge: Challenge, text: string, run: number) =>
+    gradeRun(challenge, await loadProtocolFor(toProgramFields(text)), run),
+  /** Grades run 1, or returns `undefined` if the draft does not compile, which must not terminate the worker. */
+  gradeDraft: (challenge: Challenge, text: string): Promise<GradedRun | undefined> =>
+    graderApi.gradeRun(challenge, text, 1).catch((error: unknown) => {
       if (error instanceof ProgramError) return undefined
       throw error
     }),
-  judge: async (rung: Challenge, scenario: Scenario) => gradeScenario(rung, await loadProtocolFor(scenario), scenario),
-  tell: async (trial: GradedRun) => buildFailureReport(await loadProtocolFor(trial.scenario), trial),
-  shorten: async (rung: Challenge, trial: GradedRun) =>
-    buildMinimalFailureReport(rung, await loadProtocolFor(trial.scenario), trial),
+  gradeScenario: async (challenge: Challenge, scenario: Scenario) =>
+    gradeScenario(challenge, await loadProtocolFor(scenario), scenario),
+  report: async (graded: GradedRun) => buildFailureReport(await loadProtocolFor(graded.scenario), graded),
+  shrink: async (challenge: Challenge, graded: GradedRun) =>
+    buildMinimalFailureReport(challenge, await loadProtocolFor(graded.scenario), graded),
 }
-export type Judge = typeof judge
+export type GraderApi = typeof graderApi
 
-expose(judge)
+expose(graderApi)

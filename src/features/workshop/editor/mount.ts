@@ -4,17 +4,17 @@ import { bracketMatching, indentOnInput } from '@codemirror/language'
 import { setDiagnostics } from '@codemirror/lint'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { strings } from '../strings.ts'
-import type { Remark } from './lint.ts'
-import { lighting, setLight, type Light } from './highlight.ts'
-import { look } from './theme.ts'
+import type { ProgramDiagnostic } from './lint.ts'
+import { lineHighlighting, setHighlights, type LineHighlights } from './line-highlights.ts'
+import { editorTheme } from './theme.ts'
 
-/** All that the page does to the editor. Lines count from 1; one that is not there stands for the nearest. */
-export interface Editor {
-  /** As one step that can be undone. */
+/** Imperative API of the code editor. Line numbers are 1-based and clamped to the document. */
+export interface ProgramEditor {
+  /** Replaces the whole text as one undo step. */
   readonly replace: (text: string) => void
-  readonly remark: (remarks: readonly Remark[]) => void
-  readonly light: (light: Light) => void
-  /** Brings it into sight, and leaves cursor and focus alone. */
+  readonly setDiagnostics: (diagnostics: readonly ProgramDiagnostic[]) => void
+  readonly highlight: (highlights: LineHighlights) => void
+  /** Scrolls a line into view without moving the cursor or the focus. */
   readonly reveal: (line: number) => void
   readonly goTo: (line: number) => void
   readonly cursorLine: () => number
@@ -22,14 +22,14 @@ export interface Editor {
   readonly destroy: () => void
 }
 
-interface Listener {
-  readonly typed: (text: string) => void
-  /** Somebody wants to see the next time that this line does something. */
-  readonly asked: (line: number) => void
+interface EditorCallbacks {
+  readonly onChange: (text: string) => void
+  /** Called when the user asks to seek to the next execution of a line. */
+  readonly onSeekLine: (line: number) => void
 }
 
-/** Left to itself, Chrome gives what is typed over a selection an inline style, which the content policy reports as a violation. */
-const typingOver = EditorView.domEventHandlers({
+/** Handles typing over a selection. By default Chrome adds an inline style there, which violates the CSP. */
+const typeOverSelection = EditorView.domEventHandlers({
   beforeinput: ({ inputType, data, cancelable }, view) => {
     if (inputType !== 'insertText' || data === null || !cancelable || view.state.selection.main.empty) return false
     view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
@@ -38,14 +38,14 @@ const typingOver = EditorView.domEventHandlers({
 })
 
 /**
- * CodeMirror in a shadow root of `host`: there it adopts its styles, whereas in the page it would write a style element, which the content
- * policy forbids. Tab is not bound, so it leaves the editor as it leaves any field.
+ * Mounts CodeMirror in a shadow root of `host`, where it needs no `<style>` element (forbidden by the CSP). Tab is left
+ * unbound, so that it moves the focus out of the editor.
  */
-export function mountEditor(host: HTMLElement, text: string, { typed, asked }: Listener): Editor {
+export function mountEditor(host: HTMLElement, text: string, { onChange, onSeekLine }: EditorCallbacks): ProgramEditor {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
   const cursorLine = (): number => view.state.doc.lineAt(view.state.selection.main.head).number
-  const ask = () => {
-    asked(cursorLine())
+  const seekCursorLine = () => {
+    onSeekLine(cursorLine())
     return true
   }
   const view = new EditorView({
@@ -54,44 +54,44 @@ export function mountEditor(host: HTMLElement, text: string, { typed, asked }: L
     doc: text,
     extensions: [
       lineNumbers(),
-      lighting(asked),
+      lineHighlighting(onSeekLine),
       history(),
       javascriptLanguage,
       indentOnInput(),
       bracketMatching(),
-      look,
-      typingOver,
+      editorTheme,
+      typeOverSelection,
       EditorView.lineWrapping,
-      keymap.of([{ key: 'Mod-Enter', run: ask }, ...defaultKeymap, ...historyKeymap]),
+      keymap.of([{ key: 'Mod-Enter', run: seekCursorLine }, ...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ 'aria-label': strings.program(), tabindex: '0' }),
-      EditorView.updateListener.of(({ docChanged, state }) => docChanged && typed(state.doc.toString())),
+      EditorView.updateListener.of(({ docChanged, state }) => docChanged && onChange(state.doc.toString())),
     ],
   })
-  /** Without its indentation. */
-  const spanOf = (line: number) => {
+  /** Returns a line's range, excluding indentation. */
+  const getLineRange = (line: number) => {
     const { doc } = view.state
-    const { to, text: written } = doc.line(Math.min(Math.max(line, 1), doc.lines))
-    return { from: to - written.trimStart().length, to }
+    const { to, text: lineText } = doc.line(Math.min(Math.max(line, 1), doc.lines))
+    return { from: to - lineText.trimStart().length, to }
   }
-  const scrolledTo = (line: number) => EditorView.scrollIntoView(spanOf(line).from, { yMargin: 48 })
+  const scrollEffect = (line: number) => EditorView.scrollIntoView(getLineRange(line).from, { yMargin: 48 })
   return {
     replace: (insert) =>
       view.dispatch({
         changes: { from: 0, to: view.state.doc.length, insert },
         annotations: isolateHistory.of('full'),
       }),
-    remark: (remarks) => {
-      const placed = remarks.map(({ line, text: message, severity }) => ({
-        ...spanOf(line),
+    setDiagnostics: (diagnostics) => {
+      const ranged = diagnostics.map(({ line, text: message, severity }) => ({
+        ...getLineRange(line),
         message,
         severity,
       }))
-      view.dispatch(setDiagnostics(view.state, placed))
+      view.dispatch(setDiagnostics(view.state, ranged))
     },
-    light: (light) => view.dispatch({ effects: setLight.of(light) }),
-    reveal: (line) => view.dispatch({ effects: scrolledTo(line) }),
+    highlight: (highlights) => view.dispatch({ effects: setHighlights.of(highlights) }),
+    reveal: (line) => view.dispatch({ effects: scrollEffect(line) }),
     goTo: (line) => {
-      view.dispatch({ selection: { anchor: spanOf(line).from }, effects: scrolledTo(line) })
+      view.dispatch({ selection: { anchor: getLineRange(line).from }, effects: scrollEffect(line) })
       view.focus()
     },
     cursorLine,

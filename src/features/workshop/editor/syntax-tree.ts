@@ -1,22 +1,22 @@
 import { javascriptLanguage } from '@codemirror/lang-javascript'
 
-export type Syntax = ReturnType<typeof javascriptLanguage.parser.parse>['topNode']
+export type SyntaxNode = ReturnType<typeof javascriptLanguage.parser.parse>['topNode']
 
-/** A program as it is written: every node of its syntax, in the order of the text. */
-export interface Written {
-  readonly nodes: readonly Syntax[]
-  readonly textOf: (node: Syntax | null | undefined) => string
-  readonly lineOf: (node: Syntax) => number
+/** A program's syntax nodes, flattened in source order. */
+export interface ParsedProgram {
+  readonly nodes: readonly SyntaxNode[]
+  readonly textOf: (node: SyntaxNode | null | undefined) => string
+  readonly lineOf: (node: SyntaxNode) => number
 }
 
-/** What is most likely wrong with a part of it. */
-export interface Doubt {
-  readonly node: Syntax
+/** A likely bug at a syntax node. */
+export interface LintFinding {
+  readonly node: SyntaxNode
   readonly text: string
 }
 
-export function written(text: string): Written {
-  const nodes: Syntax[] = []
+export function parseProgramSyntax(text: string): ParsedProgram {
+  const nodes: SyntaxNode[] = []
   javascriptLanguage.parser.parse(text).iterate({ enter: ({ node }) => void nodes.push(node) })
   return {
     nodes,
@@ -27,20 +27,20 @@ export function written(text: string): Written {
 
 const punctuation = new Set(['(', ',', ')', '{', '}', 'LineComment', 'BlockComment'])
 
-/** What stands between a node's brackets: arguments, parameters, fields. */
-export function partsOf(list: Syntax | null | undefined): readonly Syntax[] {
-  const parts: Syntax[] = []
+/** Returns the children of a bracketed list (arguments, parameters or fields), without punctuation or comments. */
+export function getListItems(list: SyntaxNode | null | undefined): readonly SyntaxNode[] {
+  const items: SyntaxNode[] = []
   for (let node = list?.firstChild; node; node = node.nextSibling) {
-    if (!punctuation.has(node.name)) parts.push(node)
+    if (!punctuation.has(node.name)) items.push(node)
   }
-  return parts
+  return items
 }
 
-/** Of every call of that function, the arguments. */
-export const callsOf = ({ nodes, textOf }: Written, name: string): readonly (readonly Syntax[])[] =>
+/** Returns the argument list of each call to the function `name`. */
+export const getCallArguments = ({ nodes, textOf }: ParsedProgram, name: string): readonly (readonly SyntaxNode[])[] =>
   nodes
     .filter((node) => node.name === 'CallExpression' && textOf(node.firstChild) === name)
-    .map((call) => partsOf(call.getChild('ArgList')))
+    .map((call) => getListItems(call.getChild('ArgList')))
 
-export const definitionsOf = ({ nodes, textOf }: Written, name: string): number =>
+export const countDefinitions = ({ nodes, textOf }: ParsedProgram, name: string): number =>
   nodes.filter((node) => node.name === 'VariableDefinition' && textOf(node) === name).length

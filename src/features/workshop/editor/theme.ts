@@ -21,7 +21,7 @@ const theme = EditorView.theme({
   '&.cm-focused': { outline: '2px solid var(--ink)', outlineOffset: '-2px' },
   '.cm-scroller': { fontFamily: 'var(--font-cells)', lineHeight: '1.55', margin: '2px' },
   '.cm-content': { caretColor: 'var(--ink)', padding: '8px 0' },
-  // The rest of a line that is too long must not look like a line of its own.
+  // Hanging indent, so that a wrapped line does not look like a new one.
   '.cm-line': { paddingInlineStart: 'calc(6px + 3ch)', textIndent: '-3ch' },
   '.cm-gutters': { background: 'var(--bg)', color: 'var(--muted)', border: 'none' },
   '.cm-times': { minWidth: '2.25rem', cursor: 'pointer' },
@@ -41,5 +41,4 @@ const theme = EditorView.theme({
   '.cm-tooltip': { background: 'var(--bg)', border: '1px solid var(--border)', maxWidth: '28rem' },
 })
 
-/** The editor in the page's own colours and type. */
-export const look = [syntaxHighlighting(colours), theme]
+export const editorTheme = [syntaxHighlighting(colours), theme]

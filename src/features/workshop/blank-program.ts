@@ -16,8 +16,8 @@ serve('read', (request) => {
 })
 `
 
-/** Three servers that keep nothing yet, a write and a read: all of it is there to be changed. */
-export const blank = (): Scenario => ({
+/** Returns a starter scenario: three servers that store nothing yet, one write and one read. */
+export const createBlankProgramScenario = (): Scenario => ({
   v: 1,
   id: 'own',
   title: strings.blankTitle(),

@@ -7,23 +7,22 @@ import { useOpener } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { InlineCode } from './InlineCode.tsx'
 import { enterWorkshop } from './enter.ts'
-import { useSheets } from './program-storage.ts'
+import { useStoredPrograms } from './program-storage.ts'
 import { strings } from './strings.ts'
 
-/** All rungs, each of which can be opened: nothing is locked. */
-export function Rungs({ current }: { current: Challenge | undefined }) {
+export function ChallengeNav({ current }: { current: Challenge | undefined }) {
   const opener = useOpener()
-  const sheets = useSheets(({ all }) => all)
+  const stored = useStoredPrograms(({ programs }) => programs)
   return (
-    <nav aria-label={strings.ladder()} className="flex shrink-0 gap-1.5 overflow-x-auto px-4 py-2">
+    <nav aria-label={strings.challenges()} className="flex shrink-0 gap-1.5 overflow-x-auto px-4 py-2">
       {challenges.map(({ id, number, title }) => {
-        const isDone = sheets.get(id)?.solution !== undefined
+        const isDone = stored.get(id)?.solution !== undefined
         const name = strings[isDone ? 'rungDone' : 'rung']({ number, title: translate(title) })
         return (
           <button
             key={id}
             type="button"
-            ref={id === current?.id ? bringIntoSight : undefined}
+            ref={id === current?.id ? scrollIntoView : undefined}
             className="rung"
             title={name}
             aria-label={name}
@@ -39,16 +38,16 @@ export function Rungs({ current }: { current: Challenge | undefined }) {
   )
 }
 
-/** What a rung is about and what it asks for. It can be folded away; hints come one by one, to those who ask. */
-export function Brief({ rung: { number, minutes, intro: story, task, hints } }: { rung: Challenge }) {
-  const [asked, setAsked] = useState(0)
+/** Collapsible description of a challenge, with hints that are revealed one at a time. */
+export function ChallengeBrief({ challenge: { number, minutes, intro, task, hints } }: { challenge: Challenge }) {
+  const [hintCount, setHintCount] = useState(0)
   return (
     <details open className="shrink-0 px-4 text-15 leading-snug laptop:max-h-[48%] laptop:overflow-y-auto">
       <summary className="cursor-pointer py-1 text-14 font-semibold text-muted -outline-offset-2">
         {strings.task({ number, all: challenges.length, minutes })}
       </summary>
       <p>
-        <InlineCode text={story} />
+        <InlineCode text={intro} />
       </p>
       <ul className="mt-1 list-disc ps-5">
         {task.map((text) => (
@@ -58,8 +57,8 @@ export function Brief({ rung: { number, minutes, intro: story, task, hints } }: 
         ))}
       </ul>
       <div aria-live="polite">
-        {hints.slice(0, asked).map((text) => (
-          <p key={text} ref={bringIntoSight} className="mt-2 scroll-mb-12 border-s-4 border-leader ps-3">
+        {hints.slice(0, hintCount).map((text) => (
+          <p key={text} ref={scrollIntoView} className="mt-2 scroll-mb-12 border-s-4 border-leader ps-3">
             <InlineCode text={text} />
           </p>
         ))}
@@ -67,12 +66,12 @@ export function Brief({ rung: { number, minutes, intro: story, task, hints } }: 
       <Button
         variant="link"
         className="-ms-1 text-14 -outline-offset-2"
-        onClick={() => setAsked(asked < hints.length ? asked + 1 : 0)}
+        onClick={() => setHintCount(hintCount < hints.length ? hintCount + 1 : 0)}
       >
-        {asked < hints.length ? strings.hint({ number: asked + 1, all: hints.length }) : strings.hideHints()}
+        {hintCount < hints.length ? strings.hint({ number: hintCount + 1, all: hints.length }) : strings.hideHints()}
       </Button>
     </details>
   )
 }
 
-const bringIntoSight = (part: Element | null): void => part?.scrollIntoView({ block: 'nearest' })
+const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' })

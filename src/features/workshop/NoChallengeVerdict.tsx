@@ -2,32 +2,32 @@ import { Button } from '../../ui/components/Button.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { openInspector } from '../../ui/state/inspector-actions.ts'
-import { VerdictBand } from './Verdict.tsx'
+import { VerdictSection } from './GradingVerdict.tsx'
 import { strings } from './strings.ts'
 
-/** In place of a rung's verdict: the lab's own ways to set a program to work, and to judge it. */
-export function FreePlay() {
+/** Shown instead of a grade for a program without a challenge. Links to the editor, batch runs and script. */
+export function NoChallengeVerdict() {
   const player = usePlayer()
   const openDrawer = useUi((ui) => ui.openDrawer)
-  const build = async () => {
-    const { openDraftFromRun: beginWith } = await import('../scenario-editor/open-draft.ts')
-    await beginWith(player.run(), false)
+  const editScenario = async () => {
+    const { openDraftFromRun } = await import('../scenario-editor/open-draft.ts')
+    await openDraftFromRun(player.run(), false)
     openDrawer('build')
   }
   return (
-    <VerdictBand is="open" headline={strings.noRung()}>
-      <p>{strings.labJudges()}</p>
+    <VerdictSection status="open" headline={strings.noChallenge()}>
+      <p>{strings.labChecks()}</p>
       <p className="mt-2 flex flex-wrap gap-2 text-14">
-        <Button variant="outline" onClick={() => void build()}>
-          {strings.build()}
+        <Button variant="outline" onClick={() => void editScenario()}>
+          {strings.editScenario()}
         </Button>
         <Button variant="outline" onClick={() => openDrawer('many')}>
           {strings.manyRuns()}
         </Button>
         <Button variant="outline" onClick={() => openInspector('script')}>
-          {strings.toScript()}
+          {strings.editScript()}
         </Button>
       </p>
-    </VerdictBand>
+    </VerdictSection>
   )
 }

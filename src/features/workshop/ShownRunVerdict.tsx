@@ -1,0 +1,62 @@
+import { useEffect, useState } from 'react'
+import type { Plan } from '../../core/engine/plan.ts'
+import type { Challenge } from '../../content/challenges/challenge.ts'
+import { humanizeText } from '../../view-model/scene/narrate.ts'
+import type { GradedRun } from '../../runtime/challenge-grading/grade.ts'
+import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { translate } from '../../lib/i18n.ts'
+import { runGraderJob } from './grader-pool.ts'
+import type { GradingState } from './useGrading.ts'
+import { strings } from './strings.ts'
+
+/** Shows the verdict for the run on the stage. Renders nothing for the counterexample, which has its own report. */
+export function ShownRunVerdict({
+  challenge,
+  grading: { results, failure },
+}: {
+  challenge: Challenge
+  grading: GradingState
+}) {
+  const { origin, player } = useWorkspace()
+  const { canUndo } = usePlayerState()
+  const { plan } = player.run()
+  const number = canUndo ? 0 : results.findIndex((result) => result?.scenario === origin) + 1
+  const userRun = useGradedRun(challenge, canUndo ? plan : undefined)
+  const graded = results[number - 1] ?? userRun
+  if (!graded || (!canUndo && origin === failure?.scenario)) return null
+  const why = (graded.violation ?? graded.verdicts.find(({ holds }) => holds === null))?.why
+  const label = number > 0 ? strings.runNumber({ number }) : strings.yourRun()
+  return (
+    <p className="my-1 border-s-4 border-ink ps-2 leading-snug">
+      <strong>{label}</strong> {graded.holds === null && `${strings.isUndecided()} `}
+      {graded.holds || why === undefined ? strings.allHold() : translate(humanizeText(why, plan))}
+      {graded.violation && (
+        <button
+          type="button"
+          className="ms-2 underline underline-offset-4"
+          onClick={() => player.seek(graded.violation?.at ?? plan.endsAt)}
+        >
+          {strings.goToViolation()}
+        </button>
+      )}
+    </p>
+  )
+}
+
+function useGradedRun(challenge: Challenge, plan: Plan | undefined): GradedRun | undefined {
+  const [state, setState] = useState<{ readonly plan: Plan; readonly graded: GradedRun }>()
+  useEffect(() => {
+    if (!plan) return undefined
+    const abort = new AbortController()
+    runGraderJob(
+      (grader) => grader.gradeScenario(challenge, { ...plan.scenario, script: plan.script }),
+      abort.signal,
+    ).then(
+      (graded) => setState({ plan, graded }),
+      // On failure show no verdict. The evidence panel still shows the standard checks.
+      () => undefined,
+    )
+    return () => abort.abort()
+  }, [challenge, plan])
+  return state?.plan === plan ? state?.graded : undefined
+}

@@ -1,0 +1,179 @@
+import { inputLimits } from '../../core/engine/input-limits.ts'
+import { msToMicros, type Micros, type Protocol } from '../../core/engine/protocol.ts'
+import { ScenarioError, formatValue } from '../../core/engine/errors.ts'
+import { ProgramError, toProgramFields } from '../../core/engine/user-program.ts'
+import { parseScenario } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario.ts'
+import { omit } from '../../lib/omit.ts'
+import { challenges } from '../../content/challenges/registry.ts'
+import type { Challenge } from '../../content/challenges/challenge.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { createPlayer } from '../../runtime/player/player.ts'
+import type { Run } from '../../runtime/run.ts'
+import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
+import { runLongTask } from '../../ui/state/long-task.ts'
+import { createRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { translate } from '../../lib/i18n.ts'
+import { createCustomWorkspace } from '../../ui/state/custom-workspace.ts'
+import { createChallengeContext, withEditingContext } from './editing-context.ts'
+import { runGraderJob } from './grader-pool.ts'
+import {
+  createProgramKey,
+  sortProgramsByRecency,
+  getStoredProgram,
+  useStoredPrograms,
+  type StoredProgram,
+} from './program-storage.ts'
+import { strings } from './strings.ts'
+
+/** Opens programs as workspaces. These functions throw `ScenarioError` if a program or scenario cannot run. */
+
+/** Simulates a scenario and seeks to `at`, by default just before its first activity. */
+export async function openProgramScenario(scenario: Scenario, at?: Micros, signal?: AbortSignal): Promise<Workspace> {
+  const protocol = await loadProtocolFor(scenario)
+  assertOpsServed(scenario, protocol)
+  const workspace = await (signal
+    ? simulateInBackground(scenario, protocol, signal)
+    : createCustomWorkspace(scenario, protocol))
+  workspace.player.seek(at ?? getFirstActivityTime(workspace.player.run()))
+  return workspace
+}
+
+const LEAD_MS = 5
+
+/** Returns a time just before the first message or intervention. This skips up to 30 s of idle playback. */
+export function getFirstActivityTime({ timeline }: Run): Micros {
+  const first = timeline.trace.find(({ kind }) => kind === 'send' || kind === 'script')
+  return Math.max(0, (first?.at ?? 0) - msToMicros(LEAD_MS))
+}
+
+/** Simulates while the user types: shows no progress indicator and does not cancel other loads. */
+async function simulateInBackground(scenario: Scenario, protocol: Protocol, signal: AbortSignal): Promise<Workspace> {
+  const run = createRun(scenario, protocol)
+  await runTimeSliced(() => {
+    signal.throwIfAborted()
+    return !run.timeline.advanceStep()
+  })
+  return createProgramWorkspace(scenario, run, 0)
+}
+
+export const createProgramWorkspace = (origin: Scenario, run: Run, at: Micros): Workspace => ({
+  origin,
+  isPreset: false,
+  protocol: run.plan.protocol,
+  player: createPlayer({ run, at }),
+})
+
+/** Returns true if the scenario has no workload and no script, which is how lectures store a challenge. */
+const isBare = ({ script, workload = [] }: Scenario): boolean => script.length + workload.length === 0
+
+/** Returns the operations that clients request in this scenario or in other runs of its challenge. */
+function getRequestedOps(scenario: Scenario): readonly string[] {
+  const { workload = [], script } = scenario
+  const ops = [...workload, ...script].flatMap((entry) => ('op' in entry ? entry.op : []))
+  const { requests = 'nothing' } = findChallengeForScenario(scenario) ?? {}
+  if (requests === 'nothing') return ops
+  return [...ops, requests, ...(requests === 'echo' || requests === 'generate' ? [] : ['read'])]
+}
+
+function assertOpsServed(scenario: Scenario, { source }: Protocol): void {
+  const op = source && getRequestedOps(scenario).find((name) => source.handlers[`serve ${name}`] === undefined)
+  if (!source || op === undefined) return
+  throw new ProgramError({ line: source.text.trimEnd().split('\n').length, text: strings.unservedOp({ op }) })
+}
+
+/** Replaces a scenario's program. Drops stops, lessons and expectations, which described the old program. */
+export const withProgram = (scenario: Scenario, text: string): Scenario => ({
+  ...omit(scenario, 'stops', 'beats', 'lesson', 'variants', 'card', 'model'),
+  ...toProgramFields(text),
+  title: findChallengeForScenario(scenario)?.title ?? scenario.title,
+  question: findChallengeForScenario(scenario)?.intro.replaceAll('`', '') ?? strings.question(),
+  expect: [],
+})
+
+/** Reruns the shown run, including user edits, with another program, and keeps the playhead. */
+export async function replayWithProgram({ player }: Workspace, text: string, signal: AbortSignal): Promise<Workspace> {
+  if (text.length > inputLimits.programChars) {
+    const line = text.slice(0, inputLimits.programChars).split('\n').length
+    throw new ProgramError({ line, text: strings.tooLong({ most: inputLimits.programChars }) })
+  }
+  const { plan } = player.run()
+  const scenario = withProgram({ ...plan.scenario, script: plan.script }, text)
+  const challenge = findChallengeForScenario(scenario)
+  if (challenge && isBare(scenario)) return openFirstRun(challenge, text, signal)
+  try {
+    const workspace = await openProgramScenario(scenario, player.getState().at, signal)
+    if (player.getState().status === 'playing') workspace.player.play()
+    return workspace
+  } catch (error) {
+    // The script may name a timer or message type that the program no longer has.
+    if (!challenge || !(error instanceof ScenarioError) || error instanceof ProgramError) throw error
+    return openFirstRun(challenge, text, signal)
+  }
+}
+
+async function openFirstRun(challenge: Challenge, text: string, signal?: AbortSignal): Promise<Workspace> {
+  // Ignore failures here: the grading panel reports them.
+  const grade = (abortSignal: AbortSignal) =>
+    runGraderJob((grader) => grader.gradeRun(challenge, text, 1), abortSignal).catch(() => undefined)
+  const graded = await (signal
+    ? grade(signal)
+    : runLongTask(strings.opening({ title: translate(challenge.title) }), grade))
+  return openProgramScenario(graded?.scenario ?? buildChallengeScenario(challenge, text), undefined, signal)
+}
+
+/** Opens a challenge with its last runnable text. Newer edits are tried once the editor shows them. */
+export async function openChallenge(challenge: Challenge): Promise<Workspace> {
+  const context = createChallengeContext(challenge)
+  const workspace = await openFirstRun(challenge, getStoredProgram(context.key)?.played ?? context.initialText).catch(
+    (error: unknown) => {
+      if (!(error instanceof ScenarioError)) throw error
+      return openFirstRun(challenge, challenge.starter)
+    },
+  )
+  return withEditingContext(workspace, context)
+}
+
+async function openStoredProgram({
+  key,
+  scenario: storedScenario,
+  played: initialText,
+  hasSentWords: hasCustomText = false,
+}: StoredProgram): Promise<Workspace> {
+  const scenario = withProgram(parseScenario(storedScenario), initialText)
+  const challenge = findChallengeForScenario(scenario)
+  const workspace = await (challenge && isBare(scenario)
+    ? openFirstRun(challenge, initialText)
+    : openProgramScenario(scenario))
+  return withEditingContext({ ...workspace, hasCustomText }, { key, challenge, initialText })
+}
+
+/** Opens a scenario's program under a new storage key. */
+export const openAsNewProgram = async (scenario: Scenario): Promise<Workspace> =>
+  withEditingContext(await openProgramScenario(scenario), {
+    key: createProgramKey(),
+    challenge: findChallengeForScenario(scenario),
+    initialText: scenario.program?.text ?? '',
+  })
+
+/** Returns the most recently edited challenge or, if that is solved, the next unsolved one. */
+function findResumeChallenge(): Challenge | undefined {
+  const [last] = sortProgramsByRecency(useStoredPrograms.getState().programs).flatMap(({ key }) =>
+    challenges.filter(({ id }) => id === key),
+  )
+  const rest = challenges.slice((last?.number ?? 1) - 1)
+  return rest.find(({ id }) => getStoredProgram(id)?.solution === undefined) ?? last
+}
+
+/** Opens a challenge by number or id, or a stored program by key. An empty `target` resumes the latest challenge. */
+export function openWorkshopTarget(target: string): Promise<Workspace> {
+  const challenge =
+    target === ''
+      ? findResumeChallenge()
+      : challenges.find(({ id, number }) => id === target || number === Number(target))
+  if (challenge) return openChallenge(challenge)
+  const stored = getStoredProgram(target)
+  if (stored) return openStoredProgram(stored)
+  throw new ScenarioError('workshop', formatValue(target), `a rung from 1 to ${challenges.length}`)
+}

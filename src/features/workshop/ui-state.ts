@@ -1,0 +1,33 @@
+import { create } from 'zustand'
+import type { MessageId } from '../../core/engine/trace.ts'
+import type { ProgramEditor } from './editor/mount.ts'
+
+interface WorkshopUiState {
+  /** The side that is shown on screens too narrow for both. */
+  readonly side: 'program' | 'run'
+  readonly panel: 'reference' | 'programs' | 'handIns' | null
+  readonly hoveredMessage: MessageId | null
+  readonly editor: ProgramEditor | null
+}
+
+export const useWorkshopUi = create<WorkshopUiState>()(() => ({
+  side: 'program',
+  panel: null,
+  hoveredMessage: null,
+  editor: null,
+}))
+
+export function showWorkshopSide(side: WorkshopUiState['side']): void {
+  useWorkshopUi.setState({ side })
+  // On phones the page may be scrolled down to the verdict, which is below the stage.
+  if (side === 'run')
+    requestAnimationFrame(() => document.querySelector('.page-stage')?.scrollIntoView({ block: 'nearest' }))
+}
+
+export const showWorkshopPanel = (panel: WorkshopUiState['panel']): void => useWorkshopUi.setState({ panel })
+
+export function goToLine(line: number): void {
+  showWorkshopSide('program')
+  // Wait a frame, because a hidden editor cannot take focus.
+  requestAnimationFrame(() => useWorkshopUi.getState().editor?.goTo(line))
+}
