@@ -19,108 +19,109 @@ import './ui/theme.css'
 import { openDefaultWorkspace, openWelcomeWorkspace, type Workspace } from './ui/state/workspace.ts'
 import { LongTaskProgress } from './ui/components/LongTaskProgress.tsx'
 
-/** What the address names (`?scenario=F1&variant=fixed`, or a link); what cannot be opened is told in words, over the page that opens without one. */
-async function openAddress(): Promise<Workspace> {
-  mendAddress()
+/** Opens the link or `?scenario=F1&variant=fixed` in the URL. On failure, shows the error and opens the default. */
+async function openFromUrl(): Promise<Workspace> {
+  repairUrl()
   const { hash } = location
-  const isTraced = isTraceLink(hash)
-  if (isTraced)
-    void import('./features/trace-viewer/open-trace.ts').then(({ openTraceLink: takeTraceLink }) => takeTraceLink(hash))
-  const left = await openLeft()
-  if (left) return left
+  const isTrace = isTraceLink(hash)
+  if (isTrace) void import('./features/trace-viewer/open-trace.ts').then(({ openTraceLink }) => openTraceLink(hash))
+  const restored = await restoreTabWorkspace()
+  if (restored) return restored
   const query = new URLSearchParams(location.search)
   const scenario = query.get('scenario')
-  const hasLink = hash.length > 1 && !isTraced
-  const rung = workshopParam.read()
-  if (!hasLink && scenario === null && rung === null) {
+  const hasLink = hash.length > 1 && !isTrace
+  const challenge = workshopParam.read()
+  if (!hasLink && scenario === null && challenge === null) {
     const isNew =
-      visitedFlag.read() === null && !isTraced && !query.has('room') && useUi.getState().theme !== 'projector'
+      visitedFlag.read() === null && !isTrace && !query.has('room') && useUi.getState().theme !== 'projector'
     if (!isNew && !query.has('welcome')) return openDefaultWorkspace()
     useUi.setState({ onboardingStep: 'stage' })
     return openWelcomeWorkspace()
   }
   try {
     if (!hasLink && scenario !== null) {
-      const { openRequestedScenario: openAsked } = await import('./features/library/open-from-url.ts')
-      return await openAsked(scenario, query.get('variant') ?? undefined)
+      const { openRequestedScenario } = await import('./features/library/open-from-url.ts')
+      return await openRequestedScenario(scenario, query.get('variant') ?? undefined)
     }
-    if (!hasLink && rung !== null) return await loadWorkshopTarget(rung)
-    const work = await vouched(await openRunOrLectureLink(hash), query.get('figure-of'))
-    // Whoever loads it again knows already.
-    if (!before) void verifySharedRun(work)
-    return work
+    if (!hasLink && challenge !== null) return await loadWorkshopTarget(challenge)
+    const workspace = await trustIfBookLink(await openRunOrLectureLink(hash), query.get('figure-of'))
+    // Do not repeat the check after a reload.
+    if (!savedPresentation) void verifySharedRun(workspace)
+    return workspace
   } catch (error) {
     await showOpenError(error)
     return openDefaultWorkspace()
   }
 }
 
-/** The words of a figure of the book are the page's own, though they come by a link. */
-async function vouched(work: Workspace, chapter: string | null): Promise<Workspace> {
-  if (chapter === null || !work.hasCustomText) return work
-  const { isBookLink: isOfBook } = await import('./features/book/is-book-link.ts')
-  return { ...work, hasCustomText: !(await isOfBook(work, chapter)) }
+/** Marks a link's text as trusted if it comes from a figure in the book. */
+async function trustIfBookLink(workspace: Workspace, chapter: string | null): Promise<Workspace> {
+  if (chapter === null || !workspace.hasCustomText) return workspace
+  const { isBookLink } = await import('./features/book/is-book-link.ts')
+  return { ...workspace, hasCustomText: !(await isBookLink(workspace, chapter)) }
 }
 
-/** Some programs write the # of a link as %23: then it has become a part of the path, or of the query. A saved page holds its own. */
-function mendAddress(): void {
+/** Restores a `#` that a mail or chat client encoded as `%23`, and applies the link embedded in a saved page. */
+function repairUrl(): void {
   const { href, hash } = location
-  const mended = `${href}${readEmbeddedLink() ?? ''}`.replace(/%23(?=(?:part=\d+%23)?[A-Z][\w-]{8,}$)/, '#')
-  if (hash === '' && mended !== href) history.replaceState(null, '', mended)
+  const repaired = `${href}${readEmbeddedLink() ?? ''}`.replace(/%23(?=(?:part=\d+%23)?[A-Z][\w-]{8,}$)/, '#')
+  if (hash === '' && repaired !== href) history.replaceState(null, '', repaired)
 }
 
-/** What this tab showed before it was reloaded: an address can name one run of it alone. */
-async function openLeft(): Promise<Workspace | undefined> {
+/** Restores this tab's autosaved workspace after a reload. The URL alone would restore only one of its runs. */
+async function restoreTabWorkspace(): Promise<Workspace | undefined> {
   const slot = loadLastSlot()
   if (slot === undefined) return undefined
   try {
-    const { reopenAutosave: reopen } = await import('./features/saved-work/deserialize.ts')
-    return await reopen(slot)
+    const { reopenAutosave } = await import('./features/saved-work/deserialize.ts')
+    return await reopenAutosave(slot)
   } catch (error) {
     await showOpenError(error)
     return undefined
   }
 }
 
-/** Within another page there is less around it, a speaker has a window of their own, and an essay a page; each loads only there. */
-async function page(): Promise<ReactNode> {
+/** Loads the page that the URL asks for: the speaker window, an essay, an embed or the main app. */
+async function loadPage(): Promise<ReactNode> {
   const query = new URLSearchParams(location.search)
   const lecture = query.get('speaker')
   if (lecture) {
-    const { SpeakerWindow: Speaker } = await import('./features/presentation/speaker/SpeakerWindow.tsx')
-    return <Speaker lectureId={lecture} />
+    const { SpeakerWindow } = await import('./features/presentation/speaker/SpeakerWindow.tsx')
+    return <SpeakerWindow lectureId={lecture} />
   }
   const essay = query.get('essay')
   if (essay !== null) return (await import('./features/book/route.ts')).routeToEssay(essay)
   const isEmbedded = query.get('embed') === '1'
-  if (isEmbedded) return (await import('./app/embedded-page.tsx')).embeddedPage(location)
-  const work = await openAddress()
-  if (before?.going)
-    await (await import('./features/lecture/playback/sync.ts')).restoreLecturePosition(work, before.going)
-  return <App first={work} />
+  if (isEmbedded) return (await import('./app/embedded-page.tsx')).loadEmbeddedPage(location)
+  const workspace = await openFromUrl()
+  if (savedPresentation?.going)
+    await (
+      await import('./features/lecture/playback/sync.ts')
+    ).restoreLecturePosition(workspace, savedPresentation.going)
+  return <App initial={workspace} />
 }
 
-const fallen = <FatalErrorPage onReset={() => saveLastSlot(undefined)} />
-const before = loadPresentation()
-useUi.setState({ theme: before?.theme ?? parseThemeParam(location.search) })
+const errorPage = <FatalErrorPage onReset={() => saveLastSlot(undefined)} />
+const savedPresentation = loadPresentation()
+useUi.setState({ theme: savedPresentation?.theme ?? parseThemeParam(location.search) })
 const root = document.getElementById('root')
 if (root) {
   await loadLocaleFromQuery(location.search)
-  const react = createRoot(root)
-  const render = (shown?: ReactNode) =>
-    react.render(
+  const reactRoot = createRoot(root)
+  const render = (content?: ReactNode) =>
+    reactRoot.render(
       <StrictMode>
-        <BaseErrorBoundary renderFallback={() => fallen}>
+        <BaseErrorBoundary renderFallback={() => errorPage}>
           <LongTaskProgress />
-          {shown}
+          {content}
         </BaseErrorBoundary>
       </StrictMode>,
     )
   render()
-  const shown = await page().catch((error: unknown) => {
+  const content = await loadPage().catch((error: unknown) => {
     reportError(error)
-    return fallen
+    return errorPage
   })
-  // In pieces: what is clicked meanwhile is heard.
-  startTransition(() => render(shown))
+  // A transition renders in time slices, so that clicks are handled meanwhile.
+  startTransition(() => render(content))
 }

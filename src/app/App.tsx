@@ -6,7 +6,7 @@ import { useClassroomRole } from '../features/classroom/room-config.ts'
 import { showLogs, useLogOrder } from '../features/log-view/log-view-state.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '../ui/components/error-boundary/ErrorBoundary.tsx'
-import { openerOf } from './opener.ts'
+import { createWorkspaceOpener } from './workspace-opener.ts'
 import { ExternalContentBadge } from '../features/lecture/ExternalContentBadge.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
 import { Button } from '../ui/components/Button.tsx'
@@ -14,7 +14,7 @@ import { useMediaQuery } from '../ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY, openInspector } from '../ui/state/inspector-actions.ts'
 import { useUi } from '../ui/state/ui-store.ts'
 import { useTheme } from '../ui/state/theme.ts'
-import { TimelinePlace } from './TimelinePlace.tsx'
+import { TimelineSlot } from './TimelineSlot.tsx'
 import { visitedFlag } from '../features/onboarding/visited.ts'
 import { isAuthoredRun } from '../core/engine/user-edits.ts'
 import { tickWhilePlaying } from '../ui/state/playback-clock.ts'
@@ -22,125 +22,131 @@ import { OpenerContext, useWorkspace, WorkspaceContext } from '../ui/state/usePl
 import type { Workspace } from '../ui/state/workspace.ts'
 import { strings } from '../ui/strings.ts'
 
-// What the first paint can do without comes right after it, or when it is asked for.
+// Components that the first paint does not need are loaded lazily.
 const Inspector = lazyComponent(() => import('../features/inspector/Inspector.tsx'), 'Inspector')
 const NoticeBar = lazyComponent(() => import('../ui/notifications/NoticeBar.tsx'), 'NoticeBar')
-const LogsOnly = lazyComponent(() => import('../features/log-view/LogView.tsx'), 'LogView')
-const Compare = lazyComponent(() => import('../features/runs/compare/CompareView.tsx'), 'CompareView')
-const WithTheFix = lazyComponent(() => import('../features/runs/compare/FixBanner.tsx'), 'FixBanner')
-const WhoseTime = lazyComponent(() => import('../features/runs/compare/CompareView.tsx'), 'TimelineRunLabel')
-const Rail = lazyComponent(() => import('../ui/stage/tools/Toolbar.tsx'), 'Toolbar')
+const LogView = lazyComponent(() => import('../features/log-view/LogView.tsx'), 'LogView')
+const CompareView = lazyComponent(() => import('../features/runs/compare/CompareView.tsx'), 'CompareView')
+const FixBanner = lazyComponent(() => import('../features/runs/compare/FixBanner.tsx'), 'FixBanner')
+const TimelineRunLabel = lazyComponent(() => import('../features/runs/compare/CompareView.tsx'), 'TimelineRunLabel')
+const Toolbar = lazyComponent(() => import('../ui/stage/tools/Toolbar.tsx'), 'Toolbar')
 const RunControls = lazyComponent(() => import('../features/runs/compare/RunControls.tsx'), 'RunControls')
-const MoreControls = lazyComponent<'MoreControls', { children: ReactNode }>(
+const MobilePlaybackControls = lazyComponent<'MobilePlaybackControls', { children: ReactNode }>(
   () => import('../ui/timeline/transport/PlaybackBar.tsx'),
   'MobilePlaybackControls',
 )
-const Transport = lazyComponent(() => import('../ui/timeline/transport/PlaybackBar.tsx'), 'PlaybackBar')
-const welcoming = () => import('../features/onboarding/Welcome.tsx')
-const Accompanying = lazyComponent(welcoming, 'Accompanying')
-const Welcome = lazyComponent(welcoming, 'Welcome')
-const WelcomeHeader = lazyComponent(welcoming, 'WelcomeHeader')
-const WhereToDraw = lazyComponent(welcoming, 'WhereToDraw')
-const Attendants = lazyComponent(() => import('./GlobalEffects.tsx'), 'GlobalEffects')
-const Workshop = lazyComponent<'Workshop', { setWorkspace: (work: Workspace) => void }>(
+const PlaybackBar = lazyComponent(() => import('../ui/timeline/transport/PlaybackBar.tsx'), 'PlaybackBar')
+const loadWelcome = () => import('../features/onboarding/Welcome.tsx')
+const OnboardingEffect = lazyComponent(loadWelcome, 'OnboardingEffect')
+const WelcomeCaption = lazyComponent(loadWelcome, 'WelcomeCaption')
+const WelcomeHeader = lazyComponent(loadWelcome, 'WelcomeHeader')
+const PartitionHint = lazyComponent(loadWelcome, 'PartitionHint')
+const GlobalEffects = lazyComponent(() => import('./GlobalEffects.tsx'), 'GlobalEffects')
+const Workshop = lazyComponent<'Workshop', { setWorkspace: (workspace: Workspace) => void }>(
   () => import('../features/workshop/Workshop.tsx'),
   'Workshop',
 )
-const Lectern = lazyComponent(() => import('../features/classroom/lecturer/RoomOverlay.tsx'), 'RoomOverlay')
-const InRoom = lazyComponent(() => import('../features/classroom/student/StudentClassroom.tsx'), 'StudentClassroom')
+const RoomOverlay = lazyComponent(() => import('../features/classroom/lecturer/RoomOverlay.tsx'), 'RoomOverlay')
+const StudentClassroom = lazyComponent(
+  () => import('../features/classroom/student/StudentClassroom.tsx'),
+  'StudentClassroom',
+)
 const Drawers = lazyComponent(() => import('./drawers/Drawers.tsx'), 'Drawers')
 
-/** The whole page around one piece of work, which a link or the library may replace by another. */
-export function App({ first }: { first: Workspace }) {
-  const [work, setWork] = useState(first)
+/** The root component. Holds the current workspace, which a link or the library can replace. */
+export function App({ initial }: { initial: Workspace }) {
+  const [workspace, setWorkspace] = useState(initial)
   const drawer = useUi((ui) => ui.drawer)
-  const hasDetails = useUi((ui) => ui.isInspectorOpen)
+  const isInspectorOpen = useUi((ui) => ui.isInspectorOpen)
   const hasPanel = useUi((ui) => ui.isInspectorOpen || ui.theme !== 'projector')
-  const welcome = useUi((ui) => ui.onboardingStep)
-  const role = useClassroomRole((now) => now.role)
-  const isWelcoming = welcome !== null
-  const hasTools = welcome === 'tools' || !isWelcoming
+  const onboardingStep = useUi((ui) => ui.onboardingStep)
+  const role = useClassroomRole((state) => state.role)
+  const isOnboarding = onboardingStep !== null
+  const hasTools = onboardingStep === 'tools' || !isOnboarding
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   useTheme()
-  const opener = useMemo(() => openerOf(work, setWork), [work])
-  useEffect(() => tickWhilePlaying(work.player), [work])
+  const opener = useMemo(() => createWorkspaceOpener(workspace, setWorkspace), [workspace])
+  useEffect(() => tickWhilePlaying(workspace.player), [workspace])
   useEffect(() => {
-    if (!isWelcoming) visitedFlag.write('yes')
-  }, [isWelcoming])
-  const isComparing = useSyncExternalStore(work.player.subscribe, () => work.player.getState().beside !== undefined)
+    if (!isOnboarding) visitedFlag.write('yes')
+  }, [isOnboarding])
+  const isComparing = useSyncExternalStore(
+    workspace.player.subscribe,
+    () => workspace.player.getState().beside !== undefined,
+  )
 
-  const isTold = useSyncExternalStore(work.player.subscribe, () => isAuthoredRun(work.player.run().plan))
+  const isAuthored = useSyncExternalStore(workspace.player.subscribe, () => isAuthoredRun(workspace.player.run().plan))
 
-  const { chapter, program } = work.origin
-  // Whoever prepares a demo gives it a title of its own.
-  const title = useSyncExternalStore(work.player.subscribe, () => work.player.run().plan.scenario.title)
+  const { chapter, program } = workspace.origin
+  // The title comes from the run, because the user can edit it.
+  const title = useSyncExternalStore(workspace.player.subscribe, () => workspace.player.run().plan.scenario.title)
   useEffect(() => {
     document.title = strings.title({ scenario: translate(title) })
   }, [title])
   return (
-    <WorkspaceContext value={work}>
+    <WorkspaceContext value={workspace}>
       <OpenerContext value={opener}>
         <div
           className="page page-lab"
           data-comparing={isComparing || undefined}
-          data-welcome={welcome ?? undefined}
-          data-told={isTold || undefined}
+          data-welcome={onboardingStep ?? undefined}
+          data-told={isAuthored || undefined}
           data-workshop={program && ''}
-          data-details={hasDetails || undefined}
+          data-details={isInspectorOpen || undefined}
         >
           <ErrorBoundary view="Header" className="page-header">
             {hasTools ? <Header title={title} chapter={chapter} /> : <WelcomeHeader />}
           </ErrorBoundary>
           <main className="contents">
-            {program && <Workshop setWorkspace={setWork} />}
+            {program && <Workshop setWorkspace={setWorkspace} />}
             <div className="page-stage">
-              {isComparing ? <Compare /> : <StageOrLogs />}
+              {isComparing ? <CompareView /> : <StageOrLogs />}
               {!isWide && <ExternalContentBadge isAlone />}
-              {welcome === 'stage' ? <WhereToDraw /> : <WithTheFix />}
+              {onboardingStep === 'stage' ? <PartitionHint /> : <FixBanner />}
             </div>
-            {welcome === 'stage' && (
+            {onboardingStep === 'stage' && (
               <ErrorBoundary view="CaptionBand" className="page-caption">
-                <Welcome />
+                <WelcomeCaption />
               </ErrorBoundary>
             )}
-            {!isComparing && welcome !== 'stage' && (
+            {!isComparing && onboardingStep !== 'stage' && (
               <>
-                {hasTools && <Rail />}
+                {hasTools && <Toolbar />}
                 <div className="page-below">
                   <ErrorBoundary view="CaptionBand" className="page-caption">
                     <CaptionBand />
                   </ErrorBoundary>
                   <div className="page-moment">
-                    <MoreControls>
+                    <MobilePlaybackControls>
                       <RunControls />
-                    </MoreControls>
+                    </MobilePlaybackControls>
                     <Button variant="outline" className="text-14" onClick={() => openInspector('evidence')}>
                       {strings.why()}
                     </Button>
                   </div>
                   <aside aria-label={strings.inspector()} className="page-side bg-panel">
-                    {hasPanel && !isWelcoming && ((isWide && !program) || hasDetails) && <Inspector />}
+                    {hasPanel && !isOnboarding && ((isWide && !program) || isInspectorOpen) && <Inspector />}
                   </aside>
                 </div>
               </>
             )}
           </main>
-          {welcome !== 'stage' && (
+          {onboardingStep !== 'stage' && (
             <ErrorBoundary view="TimelinePlace" className="page-timeline">
-              <TimelinePlace>
-                <Transport title={isComparing && <WhoseTime />}>
+              <TimelineSlot>
+                <PlaybackBar title={isComparing && <TimelineRunLabel />}>
                   <RunControls />
-                </Transport>
-              </TimelinePlace>
+                </PlaybackBar>
+              </TimelineSlot>
             </ErrorBoundary>
           )}
-          {role === 'lecturer' && <Lectern />}
+          {role === 'lecturer' && <RoomOverlay />}
         </div>
         <NoticeBar />
-        {role === 'phone' && <InRoom />}
+        {role === 'phone' && <StudentClassroom />}
         {drawer && <Drawers open={drawer} />}
-        <Attendants />
-        {isWelcoming && <Accompanying />}
+        <GlobalEffects />
+        {isOnboarding && <OnboardingEffect />}
       </OpenerContext>
     </WorkspaceContext>
   )
@@ -148,7 +154,7 @@ export function App({ first }: { first: Workspace }) {
 
 function StageOrLogs() {
   const { player } = useWorkspace()
-  const by = useLogOrder()
-  if (by === null) return <Stage player={player} />
-  return <LogsOnly order={by} onSort={(order) => showLogs(player, order)} onClose={() => showLogs(player, null)} />
+  const logOrder = useLogOrder()
+  if (logOrder === null) return <Stage player={player} />
+  return <LogView order={logOrder} onSort={(order) => showLogs(player, order)} onClose={() => showLogs(player, null)} />
 }

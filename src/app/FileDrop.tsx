@@ -8,57 +8,57 @@ import { strings } from '../features/history-checker/strings.ts'
 import { openFiles } from './open-files.ts'
 import { useStableCallback } from '../ui/hooks/useStableCallback.ts'
 
-const CheckView = lazyComponent(() => import('../features/history-checker/HistoryChecker.tsx'), 'HistoryChecker')
+const HistoryChecker = lazyComponent(() => import('../features/history-checker/HistoryChecker.tsx'), 'HistoryChecker')
 const TraceView = lazyComponent(() => import('../features/trace-viewer/TraceView.tsx'), 'TraceView')
 
-/** Waits for a file to be dropped anywhere on the page, and shows what is known of a history over the page. */
+/** Opens files dropped anywhere on the page, and hosts the history checker and trace viewer overlays. */
 export function FileDrop() {
   const player = usePlayer()
-  const isOpen = useHistoryChecker(({ opened }) => opened !== null)
-  const isTraced = useOpenTrace(({ open }) => open !== null)
+  const isCheckerOpen = useHistoryChecker(({ opened }) => opened !== null)
+  const isTraceOpen = useOpenTrace(({ open }) => open !== null)
   const opener = useOpener()
   const isDragging = useDroppedFiles(useStableCallback((files) => void openFiles(files, opener)))
   useEffect(() => {
-    if (isOpen || isTraced) player.pause()
-  }, [isOpen, isTraced, player])
+    if (isCheckerOpen || isTraceOpen) player.pause()
+  }, [isCheckerOpen, isTraceOpen, player])
 
   return (
     <>
-      {isOpen && (
+      {isCheckerOpen && (
         <CloseContext value={closeHistories}>
-          <CheckView />
+          <HistoryChecker />
         </CloseContext>
       )}
-      {isTraced && (
+      {isTraceOpen && (
         <CloseContext value={closeTrace}>
           <TraceView />
         </CloseContext>
       )}
-      {isDragging && <DropHere />}
+      {isDragging && <DropOverlay />}
     </>
   )
 }
 
-const holdsFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
+const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
 
-/** Whether a file is being dragged over the page now. What is no file is left to whoever drags it. */
-function useDroppedFiles(take: (files: readonly File[]) => void): boolean {
+/** Calls `onDrop` with dropped files and ignores other drags. Returns true while files are dragged over the page. */
+function useDroppedFiles(onDrop: (files: readonly File[]) => void): boolean {
   const [isDragging, setDragging] = useState(false)
   useEffect(() => {
     const controller = new AbortController()
     const { signal } = controller
     const over = (event: DragEvent) => {
-      if (!holdsFiles(event)) return
+      if (!hasFiles(event)) return
       event.preventDefault()
       setDragging(true)
     }
     const drop = (event: DragEvent) => {
       setDragging(false)
-      // Some places take files themselves.
-      if (!holdsFiles(event) || event.defaultPrevented) return
+      // Some drop targets handle files themselves.
+      if (!hasFiles(event) || event.defaultPrevented) return
       event.preventDefault()
       const files = [...(event.dataTransfer?.files ?? [])]
-      if (files.length > 0) take(files)
+      if (files.length > 0) onDrop(files)
     }
     const leave = (event: DragEvent) => {
       if (event.relatedTarget === null) setDragging(false)
@@ -68,13 +68,13 @@ function useDroppedFiles(take: (files: readonly File[]) => void): boolean {
     addEventListener('dragleave', leave, { signal })
     addEventListener('drop', drop, { signal })
     return () => controller.abort()
-  }, [take])
+  }, [onDrop])
   return isDragging
 }
 
-function DropHere() {
+function DropOverlay() {
   return (
-    // A popover lies over the library, too.
+    // A popover is in the top layer, so it also covers the library.
     <div
       popover="manual"
       ref={(frame) => frame?.showPopover()}

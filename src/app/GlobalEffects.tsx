@@ -21,64 +21,71 @@ import { useOpener, useWorkspace } from '../ui/state/usePlayer.ts'
 import { strings } from '../ui/notifications/strings.ts'
 import { LimitExceededError } from '../core/engine/errors.ts'
 
-const Hall = lazyComponent(() => import('../features/presentation/PresentationLayer.tsx'), 'PresentationLayer')
+const PresentationLayer = lazyComponent(
+  () => import('../features/presentation/PresentationLayer.tsx'),
+  'PresentationLayer',
+)
 
-/** What waits on the page and is not seen at first: its menu, its voice, its keys, its focus, its address and its place for files. */
+/** Mounts app-wide effects and overlays: menus, toasts, announcements, shortcuts, URL sync, autosave and file drop. */
 export function GlobalEffects() {
-  const work = useWorkspace()
+  const workspace = useWorkspace()
   const opener = useOpener()
-  // It has a bar of its own, since nothing behind a whole page can be pressed.
+  // These full-page dialogs render their own toasts, because the page behind them is inert.
   const hasOwnToasts = useUi((ui) => ui.drawer === 'lecture' || ui.drawer === 'marks')
-  // The welcome speaks for itself, and nothing is to talk over it.
-  const isWelcomed = useUi((ui) => ui.onboardingStep === 'stage')
+  // The welcome caption is itself a live region, and other announcements would interrupt it.
+  const isOnboarding = useUi((ui) => ui.onboardingStep === 'stage')
   useEffect(installFocusRestorer, [])
-  useEffect(tellErrors, [])
+  useEffect(toastUncaughtErrors, [])
   useEffect(() => {
     if (readValidationParam() !== null) useUi.getState().openDrawer('literature')
   }, [])
   useEffect(enableOfflineCache, [])
   useEffect(watchForStaleVersion, [])
   useEffect(syncProgressAcrossTabs, [])
-  useEffect(() => trackSlide(work), [work])
-  useEffect(() => persistLecturePosition(work), [work])
-  useEffect(() => trackProgress(work), [work])
-  useEffect(() => syncNarration(work), [work])
+  useEffect(() => trackSlide(workspace), [workspace])
+  useEffect(() => persistLecturePosition(workspace), [workspace])
+  useEffect(() => trackProgress(workspace), [workspace])
+  useEffect(() => syncNarration(workspace), [workspace])
   useEffect(
-    () => installKeyBindings(work.player, (by) => void stepLecture(work, createWorkspaceSwitcher(work, opener), by)),
-    [work, opener],
+    () =>
+      installKeyBindings(
+        workspace.player,
+        (direction) => void stepLecture(workspace, createWorkspaceSwitcher(workspace, opener), direction),
+      ),
+    [workspace, opener],
   )
-  useEffect(() => syncUrl(work), [work])
+  useEffect(() => syncUrl(workspace), [workspace])
   useEffect(() => {
-    if (work.notice) useUi.getState().setNotice(work.notice)
-  }, [work])
+    if (workspace.notice) useUi.getState().setNotice(workspace.notice)
+  }, [workspace])
   useAutosave()
   useEffect(() => listenForLinks(opener), [opener])
   return (
     <>
       <TargetMenu />
       {!hasOwnToasts && <ToastBar />}
-      {!isWelcomed && <LiveRegion />}
+      {!isOnboarding && <LiveRegion />}
       <FileDrop />
-      <Hall />
+      <PresentationLayer />
     </>
   )
 }
 
-/** What was pressed and failed would look as if nothing had been pressed. What a view fails to show, it says itself. */
-function tellErrors(): () => void {
-  const listening = new AbortController()
-  const { signal } = listening
-  // Browsers report what is no error, too, and what their extensions do.
-  const tell = (error: unknown, from = '') => {
-    if (!(error instanceof Error) || !from.includes(location.origin)) return
+/** Shows a toast for uncaught errors, so that a failed action is not silent. Views report their own render errors. */
+function toastUncaughtErrors(): () => void {
+  const abort = new AbortController()
+  const { signal } = abort
+  // Ignore non-errors and errors from browser extensions.
+  const report = (error: unknown, source = '') => {
+    if (!(error instanceof Error) || !source.includes(location.origin)) return
     const text = describeError(error)
     if (useUi.getState().toast?.text !== text) useUi.getState().showToast({ text })
   }
-  addEventListener('error', ({ error, filename }) => tell(error, filename), { signal })
-  addEventListener('unhandledrejection', ({ reason }) => tell(reason, (reason as Error | null)?.stack), {
+  addEventListener('error', ({ error, filename }) => report(error, filename), { signal })
+  addEventListener('unhandledrejection', ({ reason }) => report(reason, (reason as Error | null)?.stack), {
     signal,
   })
-  return () => listening.abort()
+  return () => abort.abort()
 }
 
 function describeError(error: Error): string {

@@ -17,45 +17,49 @@ import { strings } from '../features/lesson/strings.ts'
 import '../features/lesson/lesson.css'
 import { useFullPageLinkProps } from '../features/share/useLink.ts'
 
-/** More letters than this are smaller, so that all have their place. */
-const LONG = 90
+/** Text longer than this gets a smaller font, so that it fits. */
+const LONG_TEXT_LENGTH = 90
 
-/** At the end of a story, in the place of the timeline: the fix, a goal of one's own, the next story. */
+/** Replaces the timeline at the end of a lesson. Offers the fix, a goal to try and the next scenario. */
 export function NextSteps({ onBack }: { onBack: () => void }) {
-  const work = useWorkspace()
-  const { player, origin } = work
-  // Within another page no other scenario opens, and there is no place for a goal.
+  const workspace = useWorkspace()
+  const { player, origin } = workspace
+  // An embed has no opener: it cannot open other scenarios or show a goal.
   const opener = use(OpenerContext)
   const fix = useScenarioFix()
-  const { lecture, part: place } = useLecturePosition()
-  const isInLecture = lecture !== null && isLecturePart(work)
-  const nextPart = isInLecture && lecture.parts[place + 1]
+  const { lecture, part: partIndex } = useLecturePosition()
+  const isInLecture = lecture !== null && isLecturePart(workspace)
+  const nextPart = isInLecture && lecture.parts[partIndex + 1]
   const next = opener && !isInLecture ? getNextScenario(origin.id) : undefined
-  const goal = getGoalTask(work)?.say
-  const [hasSources, setSources] = useState(false)
+  const goal = getGoalTask(workspace)?.say
+  const [showsSources, setShowsSources] = useState(false)
   const id = useId()
   return (
     <section aria-label={strings.whatNext()} className="page-timeline ways">
-      {hasSources ? (
+      {showsSources ? (
         <div id={id} className="ways-sources">
           <ScenarioSources scenario={origin} />
         </div>
       ) : (
         <div className="ways-list">
-          {fix?.show && <Way name={strings.seeTheFix()} what={fix.title} isFix onClick={fix.show} />}
+          {fix?.show && <StepButton name={strings.seeTheFix()} detail={fix.title} isFix onClick={fix.show} />}
           {goal !== undefined && opener && (
-            <Way name={strings.yourTurn()} what={translate(goal)} onClick={() => startAttempt(work)} />
+            <StepButton name={strings.yourTurn()} detail={translate(goal)} onClick={() => startAttempt(workspace)} />
           )}
           {next && (
-            <Way name={strings.next()} what={translate(next.title)} onClick={() => void opener?.preset(next.id)} />
+            <StepButton
+              name={strings.next()}
+              detail={translate(next.title)}
+              onClick={() => void opener?.preset(next.id)}
+            />
           )}
           {nextPart && opener && (
             <NextPart
               part={nextPart}
-              onClick={() => void goToLecturePart(lecture, place + 1, createWorkspaceSwitcher(work, opener))}
+              onClick={() => void goToLecturePart(lecture, partIndex + 1, createWorkspaceSwitcher(workspace, opener))}
             />
           )}
-          {!opener && <GoOnInFull fix={fix?.title} />}
+          {!opener && <FullAppLink fix={fix?.title} />}
         </div>
       )}
       <p className="ways-foot">
@@ -73,11 +77,11 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
         </Button>
         <Button
           variant="link"
-          aria-expanded={hasSources}
-          aria-controls={hasSources ? id : undefined}
-          onClick={() => setSources(!hasSources)}
+          aria-expanded={showsSources}
+          aria-controls={showsSources ? id : undefined}
+          onClick={() => setShowsSources(!showsSources)}
         >
-          {hasSources && <Icon name="close" size={16} />}
+          {showsSources && <Icon name="close" size={16} />}
           {strings.realIncidents()}
         </Button>
         {opener && origin.id === anomalyScenarios.at(-1)?.id && (
@@ -90,29 +94,28 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
   )
 }
 
-interface WayProps {
+interface StepButtonProps {
   readonly name: string
-  readonly what: string
+  readonly detail: string
   readonly isFix?: boolean
   readonly onClick: () => void
 }
 
-const Way = ({ name, what, isFix = false, onClick }: WayProps) => (
+const StepButton = ({ name, detail, isFix = false, onClick }: StepButtonProps) => (
   <button type="button" className={`way ${isFix ? 'way-fix' : ''}`} onClick={onClick}>
     <span className="way-name">{name}</span>
-    <span className="way-what" data-long={what.length > LONG || undefined}>
-      {what}
+    <span className="way-what" data-long={detail.length > LONG_TEXT_LENGTH || undefined}>
+      {detail}
     </span>
   </button>
 )
 
-/** At the end of a part of a lecture, the way to the next. */
 function NextPart({ part, onClick }: { part: LecturePart; onClick: () => void }) {
-  return <Way name={strings.next()} what={usePartTitle(part)} onClick={onClick} />
+  return <StepButton name={strings.next()} detail={usePartTitle(part)} onClick={onClick} />
 }
 
-/** Within another page: what a lesson goes on with needs the whole one. */
-function GoOnInFull({ fix }: { fix: string | undefined }) {
+/** Link from an embed to the full app, where the lesson continues. */
+function FullAppLink({ fix }: { fix: string | undefined }) {
   return (
     <a className="way way-fix" {...useFullPageLinkProps()}>
       <span className="way-name">{strings.openInFaultline()}</span>

@@ -15,7 +15,7 @@ import { addFixRun } from '../features/lesson/compare-fix.tsx'
 import { listStops } from '../features/stop-editor/stops.ts'
 import { createRewoundWorkspace, getWorkspaceTitle } from '../ui/state/workspace-helpers.ts'
 
-/** A demo goes wherever a scenario goes, and nothing of it is lost. */
+/** Tests that a run's custom title and stops survive links, saved work, files and further edits. */
 
 const stops: readonly Stop[] = [
   { when: 500, say: 'S1 answers OK and ships its log every 100 ms.', note: 'Draw the batch.' },
@@ -30,61 +30,64 @@ const stops: readonly Stop[] = [
 ]
 const title = 'Two deaths on a Tuesday'
 
-async function demo(): Promise<Workspace> {
-  const work = await openPreset('E1')
-  work.player.seek(1_000_000)
-  work.player.intervene({ do: 'crash', node: 'n2' })
-  work.player.annotate({ title })
-  work.player.annotate({ stops })
-  return work
+async function createAnnotatedRun(): Promise<Workspace> {
+  const workspace = await openPreset('E1')
+  workspace.player.seek(1_000_000)
+  workspace.player.intervene({ do: 'crash', node: 'n2' })
+  workspace.player.annotate({ title })
+  workspace.player.annotate({ stops })
+  return workspace
 }
 
-const toldBy = (work: Workspace) => ({ title: getWorkspaceTitle(work), stops: work.player.run().plan.scenario.stops })
+const annotationsOf = (workspace: Workspace) => ({
+  title: getWorkspaceTitle(workspace),
+  stops: workspace.player.run().plan.scenario.stops,
+})
 
-test('its link names the scenario that it was made of, and is short enough for a mail', async () => {
-  const link = await createWorkspaceLink(await demo())
+test('a link refers to the base scenario, stays short and keeps the title and stops', async () => {
+  const link = await createWorkspaceLink(await createAnnotatedRun())
   expect(decodeRunLink(link).base).toEqual({ preset: 'E1' })
   expect(link.length).toBeLessThan(MAX_CONVENIENT_LINK_LENGTH / 2)
-  expect(toldBy(await openSharedLink(link))).toEqual({ title, stops })
+  expect(annotationsOf(await openSharedLink(link))).toEqual({ title, stops })
 })
 
-test('what the browser keeps of it has the title and the stops', async () => {
-  const kept = serializeWorkspace(await demo())
-  expect(toldBy(await restoreWorkspace(kept, 'slot'))).toEqual({ title, stops })
+test('saved work keeps the title and stops', async () => {
+  const saved = serializeWorkspace(await createAnnotatedRun())
+  expect(annotationsOf(await restoreWorkspace(saved, 'slot'))).toEqual({ title, stops })
 })
 
-test('so has a scenario file', async () => {
-  const { player } = await demo()
+test('a scenario file keeps the title and stops', async () => {
+  const { player } = await createAnnotatedRun()
   const opened = await openFileContent(JSON.stringify(player.run().plan.scenario), 'demo.json')
-  expect(toldBy(opened)).toEqual({ title, stops })
+  expect(annotationsOf(opened)).toEqual({ title, stops })
   expect(opened.player.run().timeline.checksum()).toBe(player.run().timeline.checksum())
 })
 
-test('an act in the past starts a run that has the stops too, and what is told there then is its own', async () => {
-  const work = await demo()
-  const { player } = work
+test('a forked run inherits the annotations, and editing them leaves the original alone', async () => {
+  const workspace = await createAnnotatedRun()
+  const { player } = workspace
   player.seekToEnd()
   player.seek(700_000)
   player.intervene({ do: 'crash', node: 'n1' })
   expect(player.getState().runs).toHaveLength(2)
-  expect(toldBy(work)).toEqual({ title, stops })
+  expect(annotationsOf(workspace)).toEqual({ title, stops })
   player.annotate({ title: 'B', stops: [] })
   player.show(0)
-  expect(toldBy(work)).toEqual({ title, stops })
+  expect(annotationsOf(workspace)).toEqual({ title, stops })
 })
 
-/** What a lecturer does between one stop and the next. Each leaves them on a run that is theirs. */
-const doings: Readonly<Record<string, (work: Workspace, ms: number) => void>> = {
-  'an act': ({ player }, ms) => {
+/** Edits that a lecturer might make after writing stops. Each ends on the lecturer's own run. */
+const edits: Readonly<Record<string, (workspace: Workspace, ms: number) => void>> = {
+  'an intervention': ({ player }, ms) => {
     player.seek(ms * 1000)
     player.intervene({ do: 'cut', from: 'n1', to: 'n2' })
   },
-  'another act right there': ({ player }) => player.intervene({ do: 'heal' }),
-  'a setting from the start on': ({ player }) => {
+  'another intervention at the same time': ({ player }) => player.intervene({ do: 'heal' }),
+  'a setting changed at the start': ({ player }) => {
     player.seekToStart()
     changeSetting(player, { do: 'set', knob: 'detectMs', value: 700 })
   },
-  'a line of the script is deleted': ({ player }) => player.editScript(player.run().plan.script.slice(1)),
+  'deleting an intervention': ({ player }) => player.editScript(player.run().plan.script.slice(1)),
   'undo and redo': ({ player }) => {
     player.undo()
     player.redo()
@@ -95,83 +98,84 @@ const doings: Readonly<Record<string, (work: Workspace, ms: number) => void>> = 
     player.play()
     player.pause()
   },
-  'the fix is looked at': (work) => {
-    const { player } = work
+  'viewing the fix': (workspace) => {
+    const { player } = workspace
     const { shown } = player.getState()
-    addFixRun(work)
+    addFixRun(workspace)
     player.compare(null)
     player.show(shown)
   },
 }
 
-const listed = ({ player }: Workspace) => listStops(player.run()).map(({ stop }) => stop)
+const stopsOf = ({ player }: Workspace) => listStops(player.run()).map(({ stop }) => stop)
 
-/** Wherever a run can be taken to. */
-const carriers: Readonly<Record<string, (work: Workspace) => Promise<Workspace>>> = {
-  'its link': async (work) => openSharedLink(await createWorkspaceLink(work)),
-  'a lecture': async (work) => openLecturePart({ run: await createWorkspaceLink(createRewoundWorkspace(work)) }),
-  'saved work': (work) => restoreWorkspace(serializeWorkspace(work), 'slot'),
+/** Ways to export a run and open it again. */
+const roundTrips: Readonly<Record<string, (workspace: Workspace) => Promise<Workspace>>> = {
+  'its link': async (workspace) => openSharedLink(await createWorkspaceLink(workspace)),
+  'a lecture': async (workspace) =>
+    openLecturePart({ run: await createWorkspaceLink(createRewoundWorkspace(workspace)) }),
+  'saved work': (workspace) => restoreWorkspace(serializeWorkspace(workspace), 'slot'),
   'a scenario file': ({ player, isPreset }) =>
     openFileContent(JSON.stringify(toStandaloneScenario(toPortableRun(player.run()), isPreset)), 'demo.json'),
 }
 
-test('whatever is done after a stop was written, it stays, and goes along wherever the run goes', async () => {
-  const doing = fc.tuple(fc.constantFrom(...Object.keys(doings)), fc.integer({ min: 1, max: 4000 }))
-  const ways = fc.constantFrom(...Object.keys(carriers))
+test('stops survive any sequence of edits and any export format', async () => {
+  const edit = fc.tuple(fc.constantFrom(...Object.keys(edits)), fc.integer({ min: 1, max: 4000 }))
+  const routes = fc.constantFrom(...Object.keys(roundTrips))
   await fc.assert(
-    fc.asyncProperty(fc.array(doing, { minLength: 1, maxLength: 4 }), ways, async (done, way) => {
-      const work = await demo()
-      for (const [name, ms] of done) doings[name]?.(work, ms)
-      const said = listed(work).map(({ say }) => say)
-      expect(said.toSorted()).toEqual(stops.map(({ say }) => say).toSorted())
-      const opened = await carriers[way]?.(work)
-      expect(opened && listed(opened)).toEqual(listed(work))
+    fc.asyncProperty(fc.array(edit, { minLength: 1, maxLength: 4 }), routes, async (applied, route) => {
+      const workspace = await createAnnotatedRun()
+      for (const [name, ms] of applied) edits[name]?.(workspace, ms)
+      const texts = stopsOf(workspace).map(({ say }) => say)
+      expect(texts.toSorted()).toEqual(stops.map(({ say }) => say).toSorted())
+      const opened = await roundTrips[route]?.(workspace)
+      expect(opened && stopsOf(opened)).toEqual(stopsOf(workspace))
     }),
     { numRuns: 8 },
   )
 })
 
-test('cut, ask, heal: whoever opens the link is asked', async () => {
-  const work = await openPreset('F2')
-  const { player } = work
+test('a link pauses at a question before an intervention added at the same time', async () => {
+  const workspace = await openPreset('F2')
+  const { player } = workspace
   player.seek(330_000)
   player.intervene({ do: 'crash', node: 'n3' })
   player.annotate({ stops: [{ when: 330, say: 'S3 is dead.', ask: 'Who leads now?' }] })
-  // At that very moment it comes after the question, which is asked before anybody sees it.
+  // An intervention added at the stop's own time is ordered after the stop, so the question comes first.
   player.intervene({ do: 'heal' })
   player.seek(400_000)
   player.intervene({ do: 'restart', node: 'n3' })
-  const opened = await openSharedLink(await createWorkspaceLink(createRewoundWorkspace(work)))
+  const opened = await openSharedLink(await createWorkspaceLink(createRewoundWorkspace(workspace)))
   opened.player.seekToEnd()
   expect(opened.player.getState()).toMatchObject({ status: 'asking', at: 330_000 })
   expect(opened.player.world().sides).not.toEqual([])
-  expect(listed(opened)).toEqual([{ when: 330, say: 'S3 is dead.', ask: 'Who leads now?' }])
+  expect(stopsOf(opened)).toEqual([{ when: 330, say: 'S3 is dead.', ask: 'Who leads now?' }])
 })
 
-test('what was written for a moment after a change may be untrue, and says so until somebody has looked', async () => {
-  const work = await demo()
-  const { player } = work
+test('stops after a new intervention are flagged as possibly untrue until saved again', async () => {
+  const workspace = await createAnnotatedRun()
+  const { player } = workspace
   player.seek(700_000)
   player.intervene({ do: 'pause', node: 'n1' })
-  const doubts = (of: Workspace) => listed(of).map((stop) => stop.mayBeUntrue === true)
-  expect(doubts(work)).toEqual([false, true, true])
-  const opened = await openSharedLink(await createWorkspaceLink(work))
-  expect(doubts(opened)).toEqual([false, true, true])
+  const staleFlags = (source: Workspace) => stopsOf(source).map((stop) => stop.mayBeUntrue === true)
+  expect(staleFlags(workspace)).toEqual([false, true, true])
+  const opened = await openSharedLink(await createWorkspaceLink(workspace))
+  expect(staleFlags(opened)).toEqual([false, true, true])
   player.annotate({ stops })
-  expect(doubts(work)).toEqual([false, false, false])
+  expect(staleFlags(workspace)).toEqual([false, false, false])
 })
 
-test('of a run that was changed, the scenario’s own stops are gone, and those of the lecturer stay', async () => {
-  const work = await openPreset('E1')
-  const { player, origin } = work
-  const own = { when: 500, say: 'Look at S2.' }
-  player.annotate({ stops: [...(origin.stops ?? []), own] })
-  expect(listed(work)).toHaveLength(3)
+test('editing a run drops the authored stops and keeps the custom ones', async () => {
+  const workspace = await openPreset('E1')
+  const { player, origin } = workspace
+  const custom = { when: 500, say: 'Look at S2.' }
+  player.annotate({ stops: [...(origin.stops ?? []), custom] })
+  expect(stopsOf(workspace)).toHaveLength(3)
   player.seek(600_000)
   player.intervene({ do: 'crash', node: 'n2' })
-  expect(listed(work)).toEqual([own])
+  expect(stopsOf(workspace)).toEqual([custom])
   player.seekToStart()
   player.seekToEnd()
   expect(player.getState()).toMatchObject({ status: 'asking', at: 500_000 })
-  expect(listed(await openSharedLink(await createWorkspaceLink(work)))).toEqual([own])
+  expect(stopsOf(await openSharedLink(await createWorkspaceLink(workspace)))).toEqual([custom])
 })

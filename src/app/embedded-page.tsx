@@ -9,7 +9,7 @@ import { openRequestedScenario } from '../features/library/open-from-url.ts'
 import { openRunOrLectureLink } from '../features/lecture/open-any-link.ts'
 import { parseEmbedParams, type EmbedParams } from '../features/share/embed/url-options.ts'
 import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
-import { TimelinePlace } from './TimelinePlace.tsx'
+import { TimelineSlot } from './TimelineSlot.tsx'
 import { getWorkspaceTitle } from '../ui/state/workspace-helpers.ts'
 import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
 import { installKeyBindings } from '../features/shortcuts/key-bindings.ts'
@@ -24,7 +24,7 @@ import { tickWhilePlaying } from '../ui/state/playback-clock.ts'
 import { PlaybackBar } from '../ui/timeline/transport/PlaybackBar.tsx'
 import { WorkspaceContext } from '../ui/state/usePlayer.ts'
 import { VerdictBar } from '../features/inspector/verdicts/VerdictBar.tsx'
-import { strings as saysPage } from '../ui/strings.ts'
+import { strings as pageStrings } from '../ui/strings.ts'
 import '../features/share/embed/embed.css'
 import { RunControls } from '../features/runs/compare/RunControls.tsx'
 import { ExternalContentBadge } from '../features/lecture/ExternalContentBadge.tsx'
@@ -33,55 +33,54 @@ import { Icon } from '../ui/components/Icon.tsx'
 import { useFullPageLinkProps } from '../features/share/useLink.ts'
 import { strings } from '../features/share/embed/strings.ts'
 
-/** The page with nothing around the run, as its address asks for it. */
-export async function embeddedPage({ search, hash }: Location): Promise<ReactNode> {
-  const asked = parseEmbedParams(search)
+export async function loadEmbeddedPage({ search, hash }: Location): Promise<ReactNode> {
+  const params = parseEmbedParams(search)
   useUi.setState({ isEmbedded: true })
-  return <Embedded first={await opened(asked, hash)} asked={asked} />
+  return <EmbeddedApp initial={await openInitialWorkspace(params, hash)} params={params} />
 }
 
-/** The link in the address, else the scenario that it names, else the one that the page opens on. */
-async function opened({ scenario, variant }: EmbedParams, link: string): Promise<Workspace> {
+/** Opens the link in the URL, or else the named scenario, or else the default scenario. */
+async function openInitialWorkspace({ scenario, variant }: EmbedParams, link: string): Promise<Workspace> {
   if (link.length > 1) {
     try {
       return await openRunOrLectureLink(link)
     } catch (error) {
-      const isWrong = error instanceof LinkError || error instanceof ScenarioError
-      if (isWrong) useUi.getState().setNotice({ text: translate(error.message), actions: [] })
+      const isInvalid = error instanceof LinkError || error instanceof ScenarioError
+      if (isInvalid) useUi.getState().setNotice({ text: translate(error.message), actions: [] })
       else if (!isAbortError(error)) throw error
     }
   }
   return scenario === undefined ? openDefaultWorkspace() : openRequestedScenario(scenario, variant)
 }
 
-/** One piece of work within somebody else's page: what is seen of it, and nothing that leads away. It leaves the address alone. */
-function Embedded({ first, asked }: { first: Workspace; asked: EmbedParams }) {
-  const [work, setWork] = useState(first)
-  const { player } = work
+/** The app inside an iframe: stage, caption and playback, without navigation. Never changes the URL. */
+function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedParams }) {
+  const [workspace, setWorkspace] = useState(initial)
+  const { player } = workspace
   useTheme()
   useEffect(installFocusRestorer, [])
   useEffect(() => tickWhilePlaying(player), [player])
-  useEffect(() => installKeyBindings(player, (by) => player.stepStop(by)), [player])
+  useEffect(() => installKeyBindings(player, (direction) => player.stepStop(direction)), [player])
   useEffect(() => {
-    const host = getEmbedHost(window, asked.origin)
+    const host = getEmbedHost(window, params.origin)
     if (!host) return undefined
-    return connectEmbedHost(host, work, (next) => {
+    return connectEmbedHost(host, workspace, (next) => {
       useUi.setState({ selection: null, menu: null, notice: null, toast: null })
-      setWork(next)
+      setWorkspace(next)
     })
-  }, [work, asked])
+  }, [workspace, params])
   useEffect(() => {
-    if (asked.autoplay) first.player.play()
-  }, [first, asked])
+    if (params.autoplay) initial.player.play()
+  }, [initial, params])
   useEffect(() => {
-    document.title = saysPage.title({ scenario: translate(getWorkspaceTitle(work)) })
-  }, [work])
+    document.title = pageStrings.title({ scenario: translate(getWorkspaceTitle(workspace)) })
+  }, [workspace])
 
   return (
-    <WorkspaceContext value={work}>
+    <WorkspaceContext value={workspace}>
       <div className="page page-embedded">
         <main className="contents">
-          <h1 className="sr-only">{translate(getWorkspaceTitle(work))}</h1>
+          <h1 className="sr-only">{translate(getWorkspaceTitle(workspace))}</h1>
           <div className="page-stage">
             <Stage player={player} />
             <ExternalContentBadge />
@@ -89,7 +88,7 @@ function Embedded({ first, asked }: { first: Workspace; asked: EmbedParams }) {
           </div>
           <div className="page-verdicts">
             <VerdictBar>
-              <OpenInFull />
+              <FullAppLink />
             </VerdictBar>
           </div>
           <div className="page-below">
@@ -99,13 +98,13 @@ function Embedded({ first, asked }: { first: Workspace; asked: EmbedParams }) {
           </div>
         </main>
         <ErrorBoundary view="TimelinePlace" className="page-timeline">
-          <TimelinePlace>
-            {asked.controls && (
+          <TimelineSlot>
+            {params.controls && (
               <PlaybackBar>
                 <RunControls />
               </PlaybackBar>
             )}
-          </TimelinePlace>
+          </TimelineSlot>
         </ErrorBoundary>
       </div>
       <TargetMenu />
@@ -115,8 +114,7 @@ function Embedded({ first, asked }: { first: Workspace; asked: EmbedParams }) {
   )
 }
 
-/** The present moment on the whole page. */
-function OpenInFull() {
+function FullAppLink() {
   return (
     <a className="embed-full" {...useFullPageLinkProps()}>
       <span>{strings.openInFaultline()}</span>

@@ -9,35 +9,32 @@ import { showOpenError } from '../features/share/open-link.ts'
 import { closeTrace } from '../features/trace-viewer/trace-store.ts'
 import { isLectureFile, isWorkspaceOrScenario } from '../features/saved-work/workspace-file.ts'
 
-/**
- * Opens what people give the page: saved work, scenarios, chapters in Markdown and logs with vector clocks as what they are, anything else as histories to
- * check. Several files are several histories, or the logs of one run.
- */
+/** Opens files by type: saved work, scenario, lecture, Markdown chapter, vector-clock log or else history. */
 export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
-  const { openDrawer, setNotice: notify } = useUi.getState()
-  // What is said of it stands on the page, which the library covers.
+  const { openDrawer, setNotice } = useUi.getState()
+  // Close the library, which would cover any notice.
   openDrawer(null)
-  const works = await Promise.all(files.map(workIn))
-  const { isTraceFile: isTrace, openTraceFiles: takeTraces } = await import('../features/trace-viewer/open-trace.ts')
-  const traces = await Promise.all(files.map(isTrace))
+  const contents = await Promise.all(files.map(readWorkFile))
+  const { isTraceFile, openTraceFiles } = await import('../features/trace-viewer/open-trace.ts')
+  const traces = await Promise.all(files.map(isTraceFile))
   const [first] = files
-  const [work] = works
+  const [content] = contents
   if (!first) return undefined
-  if (files.length === 1 && work !== undefined) {
-    // It is the run that is to be seen then.
+  if (files.length === 1 && content !== undefined) {
+    // Close the viewers that would cover the run.
     closeHistories()
     closeTrace()
-    return openWorkFile(work, first.name, opener)
+    return openWorkFile(content, first.name, opener)
   }
   if (files.length === 1 && isChapterFile(first)) return openChapter(first)
-  if (works.every((each) => each !== undefined))
-    return notify({ text: strings.mixedFileKinds({ count: files.length }), actions: [] })
-  // Both viewers name the files that they skip.
+  if (contents.every((text) => text !== undefined))
+    return setNotice({ text: strings.mixedFileKinds({ count: files.length }), actions: [] })
+  // Both viewers list the files that they skip.
   const logs = files.filter((_, i) => traces[i])
   const others = files.filter((_, i) => !traces[i])
   const hasHistory = (await Promise.all(others.map(mayBeHistory))).includes(true)
   if (logs.length === 0 || hasHistory) return openHistories(files, closeTrace)
-  return takeTraces(
+  return openTraceFiles(
     logs,
     others.map(({ name }) => name),
   )
@@ -51,10 +48,10 @@ async function mayBeHistory(file: File): Promise<boolean> {
   return /[:"](?:invoke|ok)\b|"(?:ops|call|Call|Kind)"/.test(head)
 }
 
-/** The text of saved work, a scenario or a lecture; undefined for whatever else it may be, as a history. */
-async function workIn(file: File): Promise<string | undefined> {
+/** Returns the content of a saved work, scenario or lecture file, or `undefined` for any other file. */
+async function readWorkFile(file: File): Promise<string | undefined> {
   if (file.size > inputLimits.workFileBytes) return undefined
-  // The history checker reports a file that cannot be read.
+  // The history checker reports unreadable files.
   const content = await file.text().catch(() => '')
   return isWorkspaceOrScenario(content) || isLectureFile(content) ? content : undefined
 }
@@ -68,16 +65,16 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
   useUi.setState({ drawer: null, menu: null, notice: null })
   if (isLectureFile(content)) return openLectureFile(content, name)
   await opener.workspace(async () => {
-    const { openFileContent: openText } = await import('../features/saved-work/deserialize.ts')
-    return openText(content, name)
+    const { openFileContent } = await import('../features/saved-work/deserialize.ts')
+    return openFileContent(content, name)
   })
 }
 
 async function openLectureFile(content: string, name: string): Promise<void> {
   const { readLectureFile } = await import('../features/lecture/lecture-file.ts')
-  const { importLecture: takeLecture } = await import('../features/lecture/editor/editor-store.ts')
+  const { importLecture } = await import('../features/lecture/editor/editor-store.ts')
   try {
-    await takeLecture(await readLectureFile(content, name))
+    await importLecture(await readLectureFile(content, name))
   } catch (error) {
     await showOpenError(error)
   }

@@ -8,110 +8,110 @@ import { useOpenTrace } from '../features/trace-viewer/trace-store.ts'
 import { createUncheckedLink, createWorkspaceLink } from '../features/share/workspace-link.ts'
 import { markOwnHistoryState } from '../features/share/open-link.ts'
 
-const AFTER_MS = 400
+const DEBOUNCE_MS = 400
 
-/** Marks a place that Back and Forward lead to, apart from links that are typed. */
-const markOf = (index: number) => `faultline ${index}`
+/** Returns a `history.state` value. It distinguishes the app's history entries from URLs that the user enters. */
+const createEntryId = (index: number) => `faultline ${index}`
 
-/** The place that names what is shown; null as long as the address is clean. */
-let place: unknown = null
+/** `history.state` of the entry for the shown workspace. `null` until a link has been written to the URL. */
+let currentEntry: unknown = null
 
-const cleanAddress = (): string => `${location.pathname}${location.search}`
+const urlWithoutHash = (): string => `${location.pathname}${location.search}`
 
 function replaceHash(link: string): void {
-  place ??= markOf(history.length)
-  history.replaceState(place, '', link || cleanAddress())
+  currentEntry ??= createEntryId(history.length)
+  history.replaceState(currentEntry, '', link || urlWithoutHash())
 }
 
-/** What the address holds of the present work; empty while it is as it was opened. */
-let written = location.hash
+/** The last hash written for the current workspace. Empty until something changes. */
+let currentHash = location.hash
 
-/** Undefined: too large for an address; the share panel says so, and offers a file. */
-async function nameOf(work: Workspace, linkOf = createWorkspaceLink): Promise<string | undefined> {
+/** Returns the workspace's URL hash, or `undefined` if it is too large (the share panel then offers a file). */
+async function getHash(workspace: Workspace, createLink = createWorkspaceLink): Promise<string | undefined> {
   try {
-    return (await getLectureHash(work)) ?? (await linkOf(work))
+    return (await getLectureHash(workspace)) ?? (await createLink(workspace))
   } catch (error) {
     if (error instanceof LinkError) return undefined
     throw error
   }
 }
 
-/** Keeps the address a link to what is shown, whenever the run stands still. */
-export function syncUrl(work: Workspace): () => void {
+/** Keeps the URL in sync with the workspace while playback is stopped. Returns a cleanup function. */
+export function syncUrl(workspace: Workspace): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   let isStopped = false
-  place = history.state
+  currentEntry = history.state
   const write = async () => {
-    // A trace over the run may have come by this address.
+    // An open trace may have been loaded from the current URL, so leave the URL alone.
     if (useOpenTrace.getState().open) return
-    const link = await nameOf(work)
-    // After Back the address names what is about to be opened.
-    if (link === undefined || isStopped || history.state !== place) return
-    written = link
-    // After a reload one's own program is not to be called a stranger's.
-    const isOwnProgram = work.origin.program && !work.hasCustomText && !useLecturePosition.getState().lecture
-    if (isOwnProgram) place = markOwnHistoryState(place ?? markOf(history.length))
+    const link = await getHash(workspace)
+    // After Back, the URL already names the workspace that is about to open.
+    if (link === undefined || isStopped || history.state !== currentEntry) return
+    currentHash = link
+    // Mark the entry, so that the user's own program is still trusted after a reload.
+    const isOwnProgram = workspace.origin.program && !workspace.hasCustomText && !useLecturePosition.getState().lecture
+    if (isOwnProgram) currentEntry = markOwnHistoryState(currentEntry ?? createEntryId(history.length))
     replaceHash(link)
   }
-  const writeSoon = () => {
+  const scheduleWrite = () => {
     clearTimeout(timer)
-    timer = setTimeout(() => void write(), AFTER_MS)
+    timer = setTimeout(() => void write(), DEBOUNCE_MS)
   }
-  // It may still name what was open before, also while this plays. A clean address stays clean until something happens.
-  if (location.hash !== '') writeSoon()
+  // An existing hash may name the previous workspace, so update it even during playback.
+  if (location.hash !== '') scheduleWrite()
   const onChange = () => {
-    if (work.player.getState().status !== 'playing') writeSoon()
+    if (workspace.player.getState().status !== 'playing') scheduleWrite()
   }
-  const stops = [
-    work.player.subscribe(onChange),
+  const unsubscribes = [
+    workspace.player.subscribe(onChange),
     useOpenTrace.subscribe(onChange),
-    // Whoever leaves a lecture is not to come back to it by a reload.
-    useLecturePosition.subscribe(({ lecture }, before) => {
-      if (lecture !== before.lecture) onChange()
+    // After the user leaves a lecture, a reload must not reopen it.
+    useLecturePosition.subscribe(({ lecture }, previous) => {
+      if (lecture !== previous.lecture) onChange()
     }),
   ]
   return () => {
     isStopped = true
     clearTimeout(timer)
-    stops.forEach((stop) => stop())
+    unsubscribes.forEach((unsubscribe) => unsubscribe())
   }
 }
 
-/** Before `next` takes its place: Back then leads to it, and the address never names what is no longer shown. */
-export async function leaveInHistory(present: Workspace, next: Workspace): Promise<void> {
-  const link = await nameOf(present)
-  // Else Back leads to what was there before.
+/** Saves `current` in the browser history, so that Back returns to it, and pushes an entry for `next`. */
+export async function pushHistoryEntry(current: Workspace, next: Workspace): Promise<void> {
+  const link = await getHash(current)
+  // If it is too large for a link, Back opens the entry's previous URL.
   if (link !== undefined) {
-    if (!present.hasCustomText || useSavedWork.getState().currentSave)
-      place = markOwnHistoryState(place ?? markOf(history.length))
+    if (!current.hasCustomText || useSavedWork.getState().currentSave)
+      currentEntry = markOwnHistoryState(currentEntry ?? createEntryId(history.length))
     replaceHash(link)
   }
-  written = (await nameOf(next, createUncheckedLink)) ?? ''
-  place = markOf(history.length + 1)
-  history.pushState(place, '', written || cleanAddress())
+  currentHash = (await getHash(next, createUncheckedLink)) ?? ''
+  currentEntry = createEntryId(history.length + 1)
+  history.pushState(currentEntry, '', currentHash || urlWithoutHash())
 }
 
 const linkPattern = /(?:#|%23)[A-Z][\w-]{8,}/
 
-/** A link that is typed or pasted into the address, or pasted anywhere into the page, is opened. */
+/** Opens links that are entered in the address bar or pasted into the page. Returns a cleanup function. */
 export function listenForLinks(opener: WorkspaceOpener): () => void {
   const controller = new AbortController()
   const { signal } = controller
-  const isOurs = () => typeof history.state === 'string'
+  const isAppEntry = () => typeof history.state === 'string'
   addEventListener(
     'popstate',
     () => {
-      if (isOurs() && location.hash.length > 1) void opener.link(location.hash, 'by Back')
+      if (isAppEntry() && location.hash.length > 1) void opener.link(location.hash, 'by Back')
     },
     { signal },
   )
   addEventListener(
     'hashchange',
     () => {
-      if (isOurs()) return
+      if (isAppEntry()) return
       const text = location.hash
-      // Until it is opened, the address goes on naming what is shown.
-      replaceHash(written)
+      // Restore the current hash until the new link has opened.
+      replaceHash(currentHash)
       if (text.length > 1) void opener.link(text)
     },
     { signal },
@@ -120,8 +120,8 @@ export function listenForLinks(opener: WorkspaceOpener): () => void {
     'paste',
     (event) => {
       const text = event.clipboardData?.getData('text') ?? ''
-      const isIntoField = event.target instanceof Element && event.target.closest('input, textarea') !== null
-      if (isIntoField || isEventInEditor(event) || !linkPattern.test(text)) return
+      const isInField = event.target instanceof Element && event.target.closest('input, textarea') !== null
+      if (isInField || isEventInEditor(event) || !linkPattern.test(text)) return
       void opener.link(text)
     },
     { signal },

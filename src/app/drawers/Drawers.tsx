@@ -5,13 +5,13 @@ import { startTalkTimer } from '../../features/presentation/speaker/talk-timer.t
 import { useClassroomRole } from '../../features/classroom/room-config.ts'
 import type { SubmitFormProps } from '../../features/lecture/exercise/SubmitForm.tsx'
 
-const Library = lazyComponent(() => import('./LibraryDrawer.tsx'), 'LibraryDrawer')
-const Faults = lazyComponent(() => import('../../ui/stage/menu/FaultsPanel.tsx'), 'FaultsPanel')
-const ManyPanel = lazyComponent(() => import('../../features/batch/BatchPanel.tsx'), 'BatchPanel')
+const LibraryDrawer = lazyComponent(() => import('./LibraryDrawer.tsx'), 'LibraryDrawer')
+const FaultsPanel = lazyComponent(() => import('../../ui/stage/menu/FaultsPanel.tsx'), 'FaultsPanel')
+const BatchPanel = lazyComponent(() => import('../../features/batch/BatchPanel.tsx'), 'BatchPanel')
 const RunsPanel = lazyComponent(() => import('../../features/runs/RunsPanel.tsx'), 'RunsPanel')
 const ComparePanel = lazyComponent(() => import('../../features/runs/compare/ComparePanel.tsx'), 'ComparePanel')
-const Share = lazyComponent(() => import('../../features/share/SharePanel.tsx'), 'SharePanel')
-const QrPage = lazyComponent(() => import('../../features/qr-code/QrDialog.tsx'), 'QrDialog')
+const SharePanel = lazyComponent(() => import('../../features/share/SharePanel.tsx'), 'SharePanel')
+const QrDialog = lazyComponent(() => import('../../features/qr-code/QrDialog.tsx'), 'QrDialog')
 const LecturePage = lazyComponent<'LecturePage', { onStart: () => void }>(
   () => import('../../features/lecture/editor/LecturePage.tsx'),
   'LecturePage',
@@ -26,11 +26,14 @@ const SubmitToRoom = lazyComponent<'SubmitToRoom', { link: string }>(
   'SubmitToRoom',
 )
 const RoomPanel = lazyComponent(() => import('../../features/classroom/lecturer/RoomPanel.tsx'), 'RoomPanel')
-const Marks = lazyComponent(() => import('../../features/classroom/lecturer/GradesDialog.tsx'), 'GradesDialog')
-const SavedPanel = lazyComponent(() => import('../../features/saved-work/SavedWorkPanel.tsx'), 'SavedWorkPanel')
-const Builder = lazyComponent(() => import('../../features/scenario-editor/ScenarioEditor.tsx'), 'ScenarioEditor')
-const LiteraturePage = lazyComponent(() => import('../../features/validation/ValidationPage.tsx'), 'ValidationPage')
-const Help = lazyComponent(() => import('../../features/shortcuts/HelpPanel.tsx'), 'HelpPanel')
+const GradesDialog = lazyComponent(() => import('../../features/classroom/lecturer/GradesDialog.tsx'), 'GradesDialog')
+const SavedWorkPanel = lazyComponent(() => import('../../features/saved-work/SavedWorkPanel.tsx'), 'SavedWorkPanel')
+const ScenarioEditor = lazyComponent(
+  () => import('../../features/scenario-editor/ScenarioEditor.tsx'),
+  'ScenarioEditor',
+)
+const ValidationPage = lazyComponent(() => import('../../features/validation/ValidationPage.tsx'), 'ValidationPage')
+const HelpPanel = lazyComponent(() => import('../../features/shortcuts/HelpPanel.tsx'), 'HelpPanel')
 
 function SubmitDrawer() {
   const isInRoom = useClassroomRole(({ role }) => role === 'phone')
@@ -38,25 +41,25 @@ function SubmitDrawer() {
 }
 
 const drawers = {
-  library: <Library />,
-  faults: <Faults />,
-  many: <ManyPanel />,
+  library: <LibraryDrawer />,
+  faults: <FaultsPanel />,
+  many: <BatchPanel />,
   runs: <RunsPanel />,
   compare: <ComparePanel />,
-  share: <Share />,
+  share: <SharePanel />,
   lecture: <LecturePage onStart={startTalkTimer} />,
   stops: <Stops />,
   handIn: <SubmitDrawer />,
   room: <RoomPanel />,
-  marks: <Marks />,
-  qr: <QrPage />,
-  saved: <SavedPanel />,
-  build: <Builder />,
-  literature: <LiteraturePage />,
-  help: <Help />,
+  marks: <GradesDialog />,
+  qr: <QrDialog />,
+  saved: <SavedWorkPanel />,
+  build: <ScenarioEditor />,
+  literature: <ValidationPage />,
+  help: <HelpPanel />,
 }
 
 const close = () => useUi.getState().openDrawer(null)
 
-/** What opens beside the page; each loads when it is first asked for. */
+/** Renders the open drawer. Each drawer is loaded on first use. */
 export const Drawers = ({ open }: { open: DrawerId }) => <CloseContext value={close}>{drawers[open]}</CloseContext>

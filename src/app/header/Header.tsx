@@ -9,12 +9,15 @@ import { ExternalContentBadge } from '../../features/lecture/ExternalContentBadg
 import { strings } from '../../ui/header-strings.ts'
 
 const MoreMenu = lazyComponent(() => import('./MoreMenu.tsx'), 'MoreMenu')
-const ahead = {
+const preload = {
   library: () => import('../drawers/LibraryDrawer.tsx'),
   share: () => import('../../features/share/SharePanel.tsx'),
 }
-const PlaceHere = lazyComponent(() => import('../../features/lecture/playback/LectureMenu.tsx'), 'MainLectureMenu')
-const StoryOrYours = lazyComponent(() => import('../../features/lesson/counterfactual/RunSwitcher.tsx'), 'RunSwitcher')
+const MainLectureMenu = lazyComponent(
+  () => import('../../features/lecture/playback/LectureMenu.tsx'),
+  'MainLectureMenu',
+)
+const RunSwitcher = lazyComponent(() => import('../../features/lesson/counterfactual/RunSwitcher.tsx'), 'RunSwitcher')
 
 export function Header({ title, chapter }: { title: string; chapter: string }) {
   const isInLecture = useLecturePosition(({ lecture }) => lecture !== null)
@@ -27,27 +30,27 @@ export function Header({ title, chapter }: { title: string; chapter: string }) {
         {translate(title)}
       </h1>
       <ExternalContentBadge />
-      <StoryOrYours />
+      <RunSwitcher />
       {isInLecture ? (
-        <PlaceHere className="laptop:flex-1 max-laptop:shrink-0 max-laptop:[fieldset~&]:shrink" />
+        <MainLectureMenu className="laptop:flex-1 max-laptop:shrink-0 max-laptop:[fieldset~&]:shrink" />
       ) : (
         <p className="min-w-0 flex-1 truncate text-14 text-muted max-laptop:invisible">
-          <ItsChapter chapter={chapter} />
+          <ChapterLink chapter={chapter} />
         </p>
       )}
-      {/* Each as wide in whatever typeface is there first: none moves when the page's own has come. */}
+      {/* The buttons have minimum widths, so that they do not shift when the web font loads. */}
       <nav aria-label={strings.page()} className="ms-auto flex shrink-0 items-center gap-1">
-        <Entry id="library" title={strings.library()} />
-        <Entry id="share" title={strings.share()} />
-        <More />
-        <Present />
+        <DrawerButton id="library" title={strings.library()} />
+        <DrawerButton id="share" title={strings.share()} />
+        <MoreButton />
+        <PresentButton />
       </nav>
     </header>
   )
 }
 
-/** One of the library's leads to its essay. What is in no numbered chapter stands under its own name: the workshop, say. */
-function ItsChapter({ chapter }: { chapter: string }) {
+/** Links a numbered chapter to its essay. Any other chapter, such as the workshop, is plain text. */
+function ChapterLink({ chapter }: { chapter: string }) {
   const number = /^\d+(?= · )/.exec(chapter)?.[0]
   if (number === undefined) return translate(chapter)
   return (
@@ -61,7 +64,7 @@ function ItsChapter({ chapter }: { chapter: string }) {
   )
 }
 
-function Present() {
+function PresentButton() {
   const isPresenting = useUi((ui) => ui.theme === 'projector')
   return (
     <Button
@@ -69,7 +72,7 @@ function Present() {
       className="ms-2 min-w-24 text-14 max-laptop:hidden"
       aria-pressed={isPresenting}
       onClick={({ currentTarget }) => {
-        // The keys of a presentation are the stage's, and Space must not end it.
+        // Blur, so that Space controls playback instead of pressing this button again.
         currentTarget.blur()
         useUi.getState().setTheme(isPresenting ? 'system' : 'projector')
       }}
@@ -79,14 +82,14 @@ function Present() {
   )
 }
 
-/** On a phone it is in the menu. */
-function Entry({ id, title }: { id: 'library' | 'share'; title: string }) {
+/** Header button that toggles a drawer. Hidden on phones, where `MoreMenu` lists the drawer. */
+function DrawerButton({ id, title }: { id: 'library' | 'share'; title: string }) {
   const isOpen = useUi((ui) => ui.drawer === id)
   return (
     <Button
       className="min-w-20 text-14 max-laptop:hidden"
       aria-expanded={isOpen}
-      onPointerEnter={() => void ahead[id]().catch(() => {})}
+      onPointerEnter={() => void preload[id]().catch(() => {})}
       onClick={() => useUi.getState().openDrawer(isOpen ? null : id)}
     >
       {title}
@@ -94,7 +97,7 @@ function Entry({ id, title }: { id: 'library' | 'share'; title: string }) {
   )
 }
 
-function More() {
+function MoreButton() {
   const [isOpen, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   return (

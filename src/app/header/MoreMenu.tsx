@@ -14,9 +14,9 @@ interface MoreMenuProps {
   readonly onClose: () => void
 }
 
-const drawers: readonly { readonly id: DrawerId; readonly title: () => string; readonly isNarrow?: true }[] = [
-  { id: 'library', title: strings.library, isNarrow: true },
-  { id: 'share', title: strings.share, isNarrow: true },
+const drawers: readonly { readonly id: DrawerId; readonly title: () => string; readonly isNarrowOnly?: true }[] = [
+  { id: 'library', title: strings.library, isNarrowOnly: true },
+  { id: 'share', title: strings.share, isNarrowOnly: true },
   { id: 'build', title: strings.build },
   { id: 'many', title: strings.manyRuns },
   { id: 'literature', title: strings.validation },
@@ -24,12 +24,11 @@ const drawers: readonly { readonly id: DrawerId; readonly title: () => string; r
   { id: 'help', title: strings.help },
 ]
 
-/** What has no button of its own in the header. */
 export function MoreMenu({ button, onClose }: MoreMenuProps) {
   const isWide = useMediaQuery('(min-width: 1000px)')
   const player = usePlayer()
   const opener = useOpener()
-  const role = useClassroomRole((now) => now.role)
+  const role = useClassroomRole((state) => state.role)
   const hasLogs = useLogOrder() !== null
   const { openDrawer, setTheme, theme } = useUi()
   return (
@@ -40,10 +39,10 @@ export function MoreMenu({ button, onClose }: MoreMenuProps) {
       placement="bottom end"
       className="overflow-y-auto rounded-card border border-border bg-bg p-2"
     >
-      {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- whoever opens a menu is in it */}
+      {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- opening a menu should move the focus into it */}
       <Menu aria-label={strings.more()} autoFocus="first" onClose={onClose} className="outline-none">
         {drawers
-          .filter(({ isNarrow }) => !isWide || !isNarrow)
+          .filter(({ isNarrowOnly }) => !isWide || !isNarrowOnly)
           .map(({ id, title }) => (
             <Item key={id} title={title()} onAction={() => openDrawer(id)} />
           ))}

@@ -1,0 +1,39 @@
+import { useUi } from '../ui/state/ui-store.ts'
+import { isTraceLink } from '../features/trace-viewer/trace-store.ts'
+import { openPreset, type WorkspaceOpener, type Workspace } from '../ui/state/workspace.ts'
+import { verifySharedRun, showOpenError } from '../features/share/open-link.ts'
+import { openRunOrLectureLink } from '../features/lecture/open-any-link.ts'
+
+/** Creates an opener that replaces `current`, asking for confirmation first if work would be lost. */
+export function createWorkspaceOpener(
+  current: Workspace,
+  setWorkspace: (workspace: Workspace) => void,
+): WorkspaceOpener {
+  const open = async (load: () => Promise<Workspace>, trigger?: 'by Back') => {
+    useUi.getState().longTask?.cancel()
+    try {
+      const workspace = await load()
+      const replace = async () => {
+        if (!trigger) await (await import('./url-sync.ts')).pushHistoryEntry(current, workspace)
+        setWorkspace(workspace)
+        useUi.setState({ selection: null, menu: null, notice: null, onboardingStep: null })
+        void verifySharedRun(workspace)
+      }
+      const { confirmReplaceWorkspace } = await import('../features/share/open-notices.ts')
+      confirmReplaceWorkspace(current, workspace, () => void replace())
+    } catch (error) {
+      await showOpenError(error)
+    }
+  }
+  const opener: WorkspaceOpener = {
+    link: async (text, trigger) => {
+      if (!isTraceLink(text)) return open(() => openRunOrLectureLink(text), trigger)
+      const { openTraceLink } = await import('../features/trace-viewer/open-trace.ts')
+      await openTraceLink(text)
+    },
+    preset: (id, variant) => open(() => openPreset(id, variant)),
+    workspace: open,
+    files: async (files) => (await import('./open-files.ts')).openFiles(files, opener),
+  }
+  return opener
+}
