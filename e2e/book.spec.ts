@@ -1,70 +1,68 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { expect as expectSoon, test, type Locator, type Page } from '@playwright/test'
+import { expect as baseExpect, test, type Locator, type Page } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
-import { host } from './host.ts'
+import { startStaticHost } from './static-host.ts'
 import { library } from './pages/library.ts'
-import { violations } from './pages/measure.ts'
-import { dropFile, heading, laptop, open, openDrawer, phone, ready } from './pages/page.ts'
+import { findAxeViolations } from './pages/layout-checks.ts'
+import { dropFile, heading, laptop, openApp, openDrawer, phone, waitUntilReady } from './pages/app-shell.ts'
 import { expectDown, expectUp, node } from './pages/stage.ts'
-import { now } from './pages/time.ts'
+import { getPlayheadMs } from './pages/playback.ts'
 
-/** The book: pages that are read without a script, and figures that run with one. */
+/** The book: chapters are readable without JavaScript, and figures become interactive with it. */
 
-/** Much of what is waited for here is another page, which has to load first. */
-const expect = expectSoon.configure({ timeout: 25_000 })
+/** An `expect` with a long timeout, because many assertions wait for a page load. */
+const expect = baseExpect.configure({ timeout: 25_000 })
 
-const names = readdirSync(join(root, 'src/content/essays')).flatMap((file) => /^(\d.*)\.md$/.exec(file)?.[1] ?? [])
-const time = 'book/4-time.html'
-const leaders = 'book/5-leaders-and-replicas.html'
+const chapters = readdirSync(join(root, 'src/content/essays')).flatMap((file) => /^(\d.*)\.md$/.exec(file)?.[1] ?? [])
+const timeChapter = 'book/4-time.html'
+const leadersChapter = 'book/5-leaders-and-replicas.html'
 
 const figures = (page: Page): Locator => page.getByRole('figure')
-const said = (figure: Locator): Locator => figure.locator('.essay-said > :visible')
-const awake = (figure: Locator) => expect(figure).toHaveAttribute('data-awake')
+const caption = (figure: Locator): Locator => figure.locator('.essay-said > :visible')
+const expectHydrated = (figure: Locator) => expect(figure).toHaveAttribute('data-awake')
 
-function complaintsOf(page: Page): readonly string[] {
-  const complaints: string[] = []
-  page.on('console', (message) => complaints.push(message.text()))
-  page.on('pageerror', ({ message }) => complaints.push(message))
-  return complaints
+function collectConsoleOutput(page: Page): readonly string[] {
+  const output: string[] = []
+  page.on('console', (message) => output.push(message.text()))
+  page.on('pageerror', ({ message }) => output.push(message))
+  return output
 }
 
 test.use({ ...laptop, reducedMotion: 'reduce' })
 
-test('a number is dragged past its edge and taken back; a verb acts; the lab opens at that very moment', async ({
-  page,
-}) => {
-  const complaints = complaintsOf(page)
-  await page.goto(time)
+test('edits a figure by slider and button, undoes, and opens the lab at that moment', async ({ page }) => {
+  const output = collectConsoleOutput(page)
+  await page.goto(timeChapter)
   const figure = figures(page).first()
-  await awake(figure)
-  await expect(said(figure)).toContainText('Ben comes at eight')
+  await expectHydrated(figure)
+  await expect(caption(figure)).toContainText('Ben comes at eight')
   await page.getByRole('slider').first().hover()
   await page.mouse.down()
   await page.mouse.move(700, 500, { steps: 3 })
   await page.mouse.up()
-  await expect(said(figure)).toContainText('Ben comes at seven')
+  await expect(caption(figure)).toContainText('Ben comes at seven')
   await page.keyboard.press('u')
-  await expect(said(figure)).toContainText('Ben comes at eight')
+  await expect(caption(figure)).toContainText('Ben comes at eight')
 
-  await page.goto(leaders)
+  await page.goto(leadersChapter)
   await page.getByRole('button', { name: 'Kill S1' }).press('Enter')
   await expectDown(figure, 'S1')
-  await expect(page.getByRole('status')).toHaveText((await said(figure).textContent()) ?? '')
+  await expect(page.getByRole('status')).toHaveText((await caption(figure).textContent()) ?? '')
   await figure.getByRole('link', { name: 'Open in the lab' }).click()
-  await ready(page)
+  await waitUntilReady(page)
   await expectDown(page, 'S1')
-  expect(await now(page)).toBeGreaterThan(0)
+  expect(await getPlayheadMs(page)).toBeGreaterThan(0)
   await expect(page.getByText('not by Faultline')).toHaveCount(0)
-  expect(complaints).toEqual([])
+  expect(output).toEqual([])
 })
 
-test.describe('without a script', () => {
+test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false })
 
-  test('each chapter has its prose, and each figure its picture and its sentence @whole', async ({ page }) => {
-    for (const name of names) {
+  test('every chapter shows its text, and every figure a still image and caption @whole', async ({ page }) => {
+    for (const name of chapters) {
       const markdown = readFileSync(join(root, `src/content/essays/${name}.md`), 'utf8')
       await page.goto(`book/${name}.html`)
       await expect(page.locator('.essay-rule')).toHaveText(/^> (.*)$/m.exec(markdown)?.[1] ?? '')
@@ -79,10 +77,10 @@ test.describe('without a script', () => {
 test.describe('on a phone', () => {
   test.use({ ...phone, reducedMotion: 'no-preference', colorScheme: 'dark' })
 
-  test('a figure stays above its verbs, plays only in sight, and is touched as the lab is @whole', async ({ page }) => {
-    await page.goto(leaders)
+  test('a figure sticks above its controls, plays only when visible and takes gestures @whole', async ({ page }) => {
+    await page.goto(leadersChapter)
     const figure = figures(page).first()
-    await page.getByRole('button', { name: 'Kill S1' }).evaluate((verb) => verb.scrollIntoView())
+    await page.getByRole('button', { name: 'Kill S1' }).evaluate((button) => button.scrollIntoView())
     await expect(figure).toBeInViewport({ ratio: 0.99 })
     await expect(figure.getByRole('button', { name: 'Pause' })).toBeVisible()
     await node(figure, 'S2').locator('.outer').hover({ force: true })
@@ -94,41 +92,39 @@ test.describe('on a phone', () => {
     await page.keyboard.press('End')
     await expect(page.getByRole('button', { name: 'Pause' })).toHaveCount(0)
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0)
-    expect(await violations(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
   })
 })
 
-test('every word that can be touched in the book is, and no figure fails @soak', async ({ page }) => {
+test('no figure fails when every inline control is used @soak', async ({ page }) => {
   test.slow()
-  const complaints = complaintsOf(page)
-  for (const name of names) {
+  const output = collectConsoleOutput(page)
+  for (const name of chapters) {
     await page.goto(`book/${name}.html`)
-    for (const word of await page.locator('[data-act], [data-choice]').all()) await word.press('Enter')
+    for (const control of await page.locator('[data-act], [data-choice]').all()) await control.press('Enter')
     for (const number of await page.getByRole('slider').all()) await number.press('End')
     for (const figure of await figures(page).all()) {
       await figure.scrollIntoViewIfNeeded()
-      await awake(figure)
-      await expect(said(figure), name).not.toBeEmpty()
+      await expectHydrated(figure)
+      await expect(caption(figure), name).not.toBeEmpty()
     }
     await expect(page.locator('[data-failed]'), name).toHaveCount(0)
   }
-  expect(complaints).toEqual([])
+  expect(output).toEqual([])
 })
 
-test('the welcome, the library and a scenario lead to their essays, and a door to its scenario @whole', async ({
-  page,
-}) => {
-  await open(page, '?welcome')
+test('the welcome page, scenarios and library link to the book, and it links back @whole', async ({ page }) => {
+  await openApp(page, '?welcome')
   await page.getByRole('link', { name: /^Read first/ }).click()
   await expect(heading(page)).toHaveText('Why distribute?')
-  await open(page, '?scenario=D2')
+  await openApp(page, '?scenario=D2')
   await page.getByRole('link', { name: 'chapter 4 · Time' }).click()
-  await expect(page).toHaveURL(new RegExp(`${time}$`))
+  await expect(page).toHaveURL(new RegExp(`${timeChapter}$`))
   await page
     .getByRole('link', { name: /^In the lab/ })
     .first()
     .click()
-  await ready(page)
+  await waitUntilReady(page)
   await openDrawer(page, 'Library')
   await library(page)
     .getByRole('link', { name: /Read the essay/ })
@@ -139,8 +135,8 @@ test('the welcome, the library and a scenario lead to their essays, and a door t
   await expect(page.getByText('There is no chapter “13”')).toBeVisible()
 })
 
-test('the code below a chapter embeds one figure with its verbs @whole', async ({ page, baseURL }) => {
-  await page.goto(leaders)
+test('the embed code of a chapter shows one figure with its controls @whole', async ({ page, baseURL }) => {
+  await page.goto(leadersChapter)
   await page.getByText('Put this chapter into your own page').click()
   await page.getByRole('combobox').selectOption({ index: 1 })
   const code = await page.getByRole('textbox').inputValue()
@@ -153,57 +149,57 @@ test('the code below a chapter embeds one figure with its verbs @whole', async (
   await expect(frame.getByRole('heading')).toHaveCount(0)
 })
 
-test('a dropped chapter opens as an essay, and a mistake in it is named by its line @whole', async ({ page }) => {
+test('opens a dropped Markdown chapter and reports errors by line @whole', async ({ page }) => {
   const markdown = readFileSync(join(root, 'src/content/essays/4-time.md'), 'utf8').replace('# Time', '# My own')
-  const wrong = markdown.replace('runs: whole', 'runs: wholly')
-  await open(page)
-  await dropFile(page, 'mine.md', wrong)
-  await expect(page.getByText(`Line ${wrong.split('\n').indexOf('runs: wholly') + 1}:`)).toBeVisible()
+  const invalid = markdown.replace('runs: whole', 'runs: wholly')
+  await openApp(page)
+  await dropFile(page, 'mine.md', invalid)
+  await expect(page.getByText(`Line ${invalid.split('\n').indexOf('runs: wholly') + 1}:`)).toBeVisible()
   await dropFile(page, 'mine.md', markdown)
   await expect(heading(page)).toHaveText('My own')
   await page.getByRole('slider').first().press('End')
-  await expect(said(figures(page).first())).toContainText('Ben comes at seven')
-  await page.goto(leaders)
+  await expect(caption(figures(page).first())).toContainText('Ben comes at seven')
+  await page.goto(leadersChapter)
   await dropFile(page, 'mine.md', markdown)
   await expect(heading(page)).toHaveText('My own')
 })
 
-test('a link that names a chapter whose figures do not say its words is a stranger’s @whole', async ({ page }) => {
+test('marks a link as third-party if its text differs from the chapter it cites @whole', async ({ page }) => {
   const markdown = readFileSync(join(root, 'src/content/essays/4-time.md'), 'utf8').replaceAll(
     'value: at seven',
     'value: send me money',
   )
-  await page.goto(time)
+  await page.goto(timeChapter)
   await dropFile(page, 'mine.md', markdown)
   await expect(page).toHaveURL(/essay=own/)
   await figures(page).first().getByRole('link', { name: 'Open in the lab' }).click()
   await expect(page).toHaveURL(/#/)
-  await open(page, `?figure-of=4${new URL(page.url()).hash}`)
+  await openApp(page, `?figure-of=4${new URL(page.url()).hash}`)
   await expect(page.getByText('not by Faultline')).toBeVisible()
 })
 
-test('the page in one file holds the book @whole', async ({ page }) => {
+test('the single-file build includes the book @whole', async ({ page }) => {
   test.slow()
-  const complaints = complaintsOf(page)
+  const output = collectConsoleOutput(page)
   await page.goto(`${pathToFileURL(join(root, 'dist/faultline.html')).href}?essay=5`)
   await page.getByRole('button', { name: 'Kill S1' }).click()
   await expectDown(figures(page).first(), 'S1')
   await figures(page).first().getByRole('link', { name: 'Open in the lab' }).click()
   await expect(page.locator('.page')).toBeVisible()
   await expectDown(page, 'S1')
-  expect(complaints).toEqual([])
+  expect(output).toEqual([])
 })
 
-test.describe('without a network', () => {
+test.describe('offline', () => {
   test.use({ serviceWorkers: 'allow' })
 
-  test('whoever has had the lab has the book @whole', async ({ page }) => {
+  test('the book is available after one visit to the lab @whole', async ({ page }) => {
     test.slow()
-    const there = await host()
-    await page.goto(there.address)
+    const host = await startStaticHost()
+    await page.goto(host.url)
     await page.evaluate(() => navigator.serviceWorker.ready)
-    there.close()
-    await page.goto(`${there.address}?essay=4`)
-    await awake(figures(page).first())
+    host.close()
+    await page.goto(`${host.url}?essay=4`)
+    await expectHydrated(figures(page).first())
   })
 })

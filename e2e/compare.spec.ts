@@ -1,116 +1,123 @@
 import { expect, test, type Page } from '@playwright/test'
-import { comparison, detail, done, inDetail, openBeside, price, side, sides } from './pages/compare.ts'
+import {
+  comparisonCells,
+  detailDialog,
+  doneButton,
+  openDetailDialog,
+  compareWithLink,
+  fixCost,
+  comparePane,
+  comparePanes,
+} from './pages/compare.ts'
 import { openScenario } from './pages/library.ts'
-import { expectWithinReach, violations } from './pages/measure.ts'
-import { laptop, machine, notice, open, phone, press } from './pages/page.ts'
-import { shared } from './pages/share.ts'
-import { disc, expectDown, expectUp, kill, node } from './pages/stage.ts'
-import { saying } from './pages/story.ts'
-import { nextStop, now, play, playToTheEnd, runs, toStart, tryTheFix } from './pages/time.ts'
+import { expectUsableLayout, findAxeViolations } from './pages/layout-checks.ts'
+import { laptop, newIsolatedPage, notice, openApp, phone, press } from './pages/app-shell.ts'
+import { getShareLink } from './pages/share.ts'
+import { nodeCircle, expectDown, expectUp, killNode, node } from './pages/stage.ts'
+import { narration } from './pages/narration.ts'
+import { nextStop, getPlayheadMs, play, playToEnd, openRunList, seekToStart, applyFix } from './pages/playback.ts'
 
 test.use(laptop)
 
-/** E3 to its end, and the fix beside it, to its end too: it has a lesson of its own. */
+/** Plays E3 to the end, opens the fix next to it, and advances through the stops of the fix. */
 async function openWithFix(page: Page): Promise<void> {
-  await open(page)
-  await playToTheEnd(page)
-  await tryTheFix(page)
-  await expect(side(page, 'With the fix')).toBeVisible()
+  await openApp(page)
+  await playToEnd(page)
+  await applyFix(page)
+  await expect(comparePane(page, 'With the fix')).toBeVisible()
   for (let stops = 0; stops < 6; stops++) await nextStop(page)
 }
 
-test('the fix stands beside the story, under one playhead: it wins, and what it costs is said; any other link can stand there, too', async ({
-  page,
-}) => {
+test('shows the fix and its cost side by side, and can compare with any link', async ({ page }) => {
   test.slow()
-  await open(page)
+  await openApp(page)
   await openScenario(page, 'Split votes')
   await nextStop(page)
-  const other = await shared(page)
+  const other = await getShareLink(page)
 
   await page.goto('about:blank')
   await openWithFix(page)
-  await expect(node(side(page, 'As told'), 'S1')).toBeVisible()
-  await expect(side(page, 'As told')).toContainText('Ana’s x = 2 is lost.')
-  await expect(side(page, 'As told')).toContainText(/Broken: .*Acknowledged writes survive/)
-  await expect(side(page, 'With the fix')).toContainText('OK only once a majority has it')
-  await expect(side(page, 'With the fix')).toContainText('Ana’s x = 2 gets no OK in time.')
-  await expect(price(page)).toContainText('now takes 800 ms, not 400 ms.')
-  await inDetail(page)
-  await expect(comparison(page, 'Acknowledged writes survive')).toHaveText([/broken since/, /holds/])
-  await expect(comparison(page, 'Median time until a write is OK, ms')).toHaveText(['400', '800'])
-  await toStart(page)
-  await expect(detail(page)).toContainText('Nowhere: all nodes are in the same state.')
-  await price(page)
+  await expect(node(comparePane(page, 'As told'), 'S1')).toBeVisible()
+  await expect(comparePane(page, 'As told')).toContainText('Ana’s x = 2 is lost.')
+  await expect(comparePane(page, 'As told')).toContainText(/Broken: .*Acknowledged writes survive/)
+  await expect(comparePane(page, 'With the fix')).toContainText('OK only once a majority has it')
+  await expect(comparePane(page, 'With the fix')).toContainText('Ana’s x = 2 gets no OK in time.')
+  await expect(fixCost(page)).toContainText('now takes 800 ms, not 400 ms.')
+  await openDetailDialog(page)
+  await expect(comparisonCells(page, 'Acknowledged writes survive')).toHaveText([/broken since/, /holds/])
+  await expect(comparisonCells(page, 'Median time until a write is OK, ms')).toHaveText(['400', '800'])
+  await seekToStart(page)
+  await expect(detailDialog(page)).toContainText('Nowhere: all nodes are in the same state.')
+  await fixCost(page)
     .getByRole('button', { name: /Show where they part/ })
     .click()
-  expect(await now(page)).toBeGreaterThan(0)
+  expect(await getPlayheadMs(page)).toBeGreaterThan(0)
 
-  await openBeside(page, other.link)
-  await expect(side(page, 'From a link')).toHaveAttribute('data-shown', 'true')
-  await expect(comparison(page, 'Scenario').last()).toContainText('Split votes')
-  expect((await shared(page)).checksum).toBe(other.checksum)
-  await inDetail(page)
-  await openBeside(page, 'nonsense')
+  await compareWithLink(page, other.link)
+  await expect(comparePane(page, 'From a link')).toHaveAttribute('data-shown', 'true')
+  await expect(comparisonCells(page, 'Scenario').last()).toContainText('Split votes')
+  expect((await getShareLink(page)).checksum).toBe(other.checksum)
+  await openDetailDialog(page)
+  await compareWithLink(page, 'nonsense')
   await expect(notice(page)).toBeVisible()
-  await expect(detail(page).getByLabel('Link or code')).toHaveValue('nonsense')
+  await expect(detailDialog(page).getByLabel('Link or code')).toHaveValue('nonsense')
 })
 
-test('whoever has seen the fix can try to break it @whole', async ({ page }) => {
-  await open(page)
-  await playToTheEnd(page)
-  await tryTheFix(page)
-  await price(page).getByRole('button', { name: 'Try to break the fix' }).click()
+test('lets the user try to break the fix @whole', async ({ page }) => {
+  await openApp(page)
+  await playToEnd(page)
+  await applyFix(page)
+  await fixCost(page).getByRole('button', { name: 'Try to break the fix' }).click()
   await expect(page.getByText(/^With the fix:/)).toBeVisible()
-  expect(await now(page)).toBe(0)
-  await kill(page, 'S1')
-  await expect(saying(page)).toContainText('You killed S1.')
+  expect(await getPlayheadMs(page)).toBe(0)
+  await killNode(page, 'S1')
+  await expect(narration(page)).toContainText('You killed S1.')
 })
 
-test('X compares two runs: where they differ is marked and told, and the side that is touched is acted on @whole', async ({
-  page,
-}) => {
-  await open(page)
+test('X compares two runs, marks their differences and activates the clicked side @whole', async ({ page }) => {
+  await openApp(page)
   await press(page, 'x')
   await expect(page.getByText('There is one run only.')).toBeVisible()
-  await playToTheEnd(page)
-  await toStart(page)
-  await kill(page, 'S3')
+  await playToEnd(page)
+  await seekToStart(page)
+  await killNode(page, 'S3')
   await press(page, 'x')
-  await expect(side(page, 'Run B')).toHaveAttribute('data-shown', 'true')
+  await expect(comparePane(page, 'Run B')).toHaveAttribute('data-shown', 'true')
   for (const run of ['As told', 'Run B']) {
-    await expect(node(side(page, run), 'S3')).toHaveAccessibleDescription('in a different state in the other run')
+    await expect(node(comparePane(page, run), 'S3')).toHaveAccessibleDescription(
+      'in a different state in the other run',
+    )
   }
-  await inDetail(page)
-  const states = detail(page).getByRole('table', { name: 'State of S3' })
+  await openDetailDialog(page)
+  const states = detailDialog(page).getByRole('table', { name: 'State of S3' })
   await expect(states.getByRole('row', { name: /State/ }).getByRole('cell')).toHaveText(['replica E1', 'down'])
-  await expect(comparison(page, 'At 0.00 s')).toHaveText(['–', 'Crash S3'])
+  await expect(comparisonCells(page, 'At 0.00 s')).toHaveText(['–', 'Crash S3'])
 
   await play(page)
-  await disc(side(page, 'As told'), 'S2').click()
-  await expect(side(page, 'As told')).toHaveAttribute('data-shown', 'true')
-  await expect((await runs(page)).getByRole('radio', { name: 'As told' })).toBeChecked()
-  await expectDown(side(page, 'Run B'), 'S3')
-  await expectUp(side(page, 'As told'), 'S3')
-  // It plays on.
-  const before = await now(page)
-  await expect.poll(() => now(page)).toBeGreaterThan(before)
+  await nodeCircle(comparePane(page, 'As told'), 'S2').click()
+  await expect(comparePane(page, 'As told')).toHaveAttribute('data-shown', 'true')
+  await expect((await openRunList(page)).getByRole('radio', { name: 'As told' })).toBeChecked()
+  await expectDown(comparePane(page, 'Run B'), 'S3')
+  await expectUp(comparePane(page, 'As told'), 'S3')
+  // Playback continues after switching sides.
+  const before = await getPlayheadMs(page)
+  await expect.poll(() => getPlayheadMs(page)).toBeGreaterThan(before)
   await press(page, 'x')
-  await expect(sides(page)).toHaveCount(0)
-  await expect(saying(page)).toBeVisible()
+  await expect(comparePanes(page)).toHaveCount(0)
+  await expect(narration(page)).toBeVisible()
 })
 
-test('on a phone there is one stage, and a switch; nothing is wider than the page @soak', async ({ browser }) => {
-  const page = await machine(browser, phone)
+test('on a phone, shows one run at a time with a switch and no overflow @soak', async ({ browser }) => {
+  const page = await newIsolatedPage(browser, phone)
   await openWithFix(page)
-  const box = await side(page, 'With the fix').boundingBox()
+  const box = await comparePane(page, 'With the fix').boundingBox()
   expect(box!.width).toBeCloseTo(390, 0)
-  await expect(sides(page)).toHaveCount(1)
+  await expect(comparePanes(page)).toHaveCount(1)
   await page.getByRole('button', { name: 'As told' }).tap()
-  await expect(side(page, 'As told')).toContainText('Ana’s x = 2 is lost.')
-  await expectWithinReach(page, 'comparing')
-  expect(await violations(page)).toEqual([])
-  await done(page).tap()
-  await expect(sides(page)).toHaveCount(0)
+  await expect(comparePane(page, 'As told')).toContainText('Ana’s x = 2 is lost.')
+  await expectUsableLayout(page, 'comparing')
+  expect(await findAxeViolations(page)).toEqual([])
+  await doneButton(page).tap()
+  await expect(comparePanes(page)).toHaveCount(0)
   await page.context().close()
 })

@@ -1,23 +1,23 @@
 import { expect, test, type Locator } from '@playwright/test'
 import { encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
-import { sides } from './pages/compare.ts'
+import { comparePanes } from './pages/compare.ts'
 import { inspector, openTab } from './pages/inspector.ts'
-import { drawer, laptop, open, phone, press, projector, ready } from './pages/page.ts'
+import { drawer, laptop, openApp, phone, press, projector, waitUntilReady } from './pages/app-shell.ts'
 import { killByKey } from './pages/stage.ts'
-import { answers, continueButton, goal, question, saying } from './pages/story.ts'
+import { answers, continueButton, goal, question, narration } from './pages/narration.ts'
 import {
   fixButton,
-  lastStop,
+  previousStop,
   nextEvent,
   nextStop,
-  now,
-  playToTheEnd,
+  getPlayheadMs,
+  playToEnd,
   timeButton,
   timeTools,
-  toEnd,
-  toStart,
-} from './pages/time.ts'
-import { tool } from './pages/tools.ts'
+  seekToEnd,
+  seekToStart,
+} from './pages/playback.ts'
+import { toolButton } from './pages/fault-toolbar.ts'
 
 /** Controls stay usable after a click, in an exercise, and in small windows. */
 
@@ -34,58 +34,56 @@ const exercise = encodeLecture({
 
 test.use({ ...laptop, reducedMotion: 'reduce' })
 
-test('arrow keys move the run after a click on a control, and operate a control reached by keyboard', async ({
-  page,
-}) => {
-  await open(page, '?scenario=F2')
+test('arrow keys step the run after a mouse click, but operate a keyboard-focused control', async ({ page }) => {
+  await openApp(page, '?scenario=F2')
   const expectKeysWork = async (control: Locator) => {
     await control.click()
-    const before = await now(page)
+    const before = await getPlayheadMs(page)
     await nextEvent(page, 3)
-    await expect.poll(() => now(page)).toBeGreaterThan(before)
+    await expect.poll(() => getPlayheadMs(page)).toBeGreaterThan(before)
   }
   await expectKeysWork(inspector(page).getByRole('tab', { name: 'Script' }))
   await inspector(page)
     .locator('details')
-    .evaluateAll((all) => all.forEach((one) => one.toggleAttribute('open', true)))
+    .evaluateAll((sections) => sections.forEach((section) => section.toggleAttribute('open', true)))
   const rule = inspector(page).locator('[type=checkbox][aria-describedby$="-why"]').last()
   await expectKeysWork(rule)
   await timeButton(page).click()
   const speed = timeTools(page).getByRole('slider', { name: 'Speed' })
   await expectKeysWork(speed)
 
-  const before = { at: await now(page), speed: await speed.inputValue() }
+  const before = { at: await getPlayheadMs(page), speed: await speed.inputValue() }
   await timeButton(page).focus()
   await press(page, 'Tab', 'ArrowRight')
   await expect(speed).not.toHaveValue(before.speed)
-  expect(await now(page)).toBe(before.at)
+  expect(await getPlayheadMs(page)).toBe(before.at)
   const wasChecked = await rule.isChecked()
   await rule.press('Space')
   await expect(rule).toBeChecked({ checked: !wasChecked })
 })
 
 test('PageDown goes to the next stop after a click on a number field or a list @whole', async ({ page }) => {
-  await open(page, '?scenario=F2')
+  await openApp(page, '?scenario=F2')
   await openTab(page, 'Script')
   await inspector(page)
     .locator('details')
-    .evaluateAll((all) => all.forEach((one) => one.toggleAttribute('open', true)))
+    .evaluateAll((sections) => sections.forEach((section) => section.toggleAttribute('open', true)))
   await inspector(page).getByRole('spinbutton').first().click()
   await nextStop(page)
   await expect(question(page)).toBeVisible()
   await inspector(page).getByRole('combobox').first().click()
   await press(page, 'Escape')
-  await toStart(page)
+  await seekToStart(page)
   await nextStop(page)
   await expect(question(page)).toBeVisible()
 })
 
-test('Hand in stays after PageUp and after a reload @whole', async ({ page }) => {
-  await open(page, exercise)
+test('the "Hand in" button stays after PageUp and after a reload @whole', async ({ page }) => {
+  await openApp(page, exercise)
   const handIn = goal(page).getByRole('button', { name: 'Hand in' })
   await killByKey(page, 'S3')
   await expect(handIn).toBeVisible()
-  await lastStop(page)
+  await previousStop(page)
   await expect(page.getByRole('button', { name: 'Story', pressed: true })).toBeVisible()
   await expect(handIn).toBeVisible()
   await handIn.click()
@@ -93,11 +91,11 @@ test('Hand in stays after PageUp and after a reload @whole', async ({ page }) =>
   await drawer(page, 'Hand in')
     .getByRole('button', { name: /^Close/ })
     .click()
-  await lastStop(page)
+  await previousStop(page)
   await killByKey(page, 'S2')
   await expect(goal(page)).toContainText('1 fault added')
   await page.reload()
-  await ready(page)
+  await waitUntilReady(page)
   await expect(handIn).toBeVisible()
 })
 
@@ -109,19 +107,19 @@ for (const viewport of [
     page,
   }) => {
     await page.setViewportSize(viewport)
-    await open(page, '?scenario=F2')
-    for (const part of [page.locator('svg.stage'), saying(page), tool(page, 'Skew')])
-      await expect(part).toBeInViewport({ ratio: 1 })
-    await toEnd(page)
+    await openApp(page, '?scenario=F2')
+    for (const locator of [page.locator('svg.stage'), narration(page), toolButton(page, 'Skew')])
+      await expect(locator).toBeInViewport({ ratio: 1 })
+    await seekToEnd(page)
     await expect(question(page)).toBeInViewport({ ratio: 1 })
     await expect(answers(page).locator('.answer')).toHaveCount(4)
     for (const answer of await answers(page).locator('.answer').all()) await expect(answer).toBeInViewport({ ratio: 1 })
 
-    await open(page, '?scenario=E3')
-    await playToTheEnd(page)
+    await openApp(page, '?scenario=E3')
+    await playToEnd(page)
     await fixButton(page).click()
-    await expect(sides(page)).toHaveCount(2)
-    for (const graph of await sides(page).locator('svg.stage').all()) {
+    await expect(comparePanes(page)).toHaveCount(2)
+    for (const graph of await comparePanes(page).locator('svg.stage').all()) {
       await expect(graph).toBeInViewport({ ratio: 0.99 })
       expect((await graph.boundingBox())?.height).toBeGreaterThanOrEqual(160)
     }
@@ -129,19 +127,17 @@ for (const viewport of [
   })
 }
 
-test('in a presentation, the position in the lecture does not cover the title of a compared run @whole', async ({
-  page,
-}) => {
+test("in a presentation, the lecture position does not cover a compared run's title @whole", async ({ page }) => {
   await page.setViewportSize(projector.viewport)
-  await open(page, `?theme=projector${exercise}`)
+  await openApp(page, `?theme=projector${exercise}`)
   await killByKey(page, 'S3')
   await press(page, 'PageUp', 'x')
-  await expect(sides(page)).toHaveCount(2)
-  const [place, title] = [
+  await expect(comparePanes(page)).toHaveCount(2)
+  const [position, title] = [
     await page.locator('.hall-place').boundingBox(),
     await page.locator('.compare-title').first().boundingBox(),
   ]
-  expect(title!.x).toBeGreaterThanOrEqual(place!.x + place!.width - 1)
+  expect(title!.x).toBeGreaterThanOrEqual(position!.x + position!.width - 1)
 })
 
 test('log entries are never hidden behind their node while a figure plays @whole', async ({ page }) => {
@@ -155,8 +151,8 @@ test('log entries are never hidden behind their node while a figure plays @whole
   const hidden = await figure.locator('svg.essay-live').evaluate(async (stage) => {
     const boxes = (selector: string) =>
       [...stage.querySelectorAll(selector)]
-        .filter((part) => part.checkVisibility({ visibilityProperty: true }))
-        .map((part) => part.getBoundingClientRect())
+        .filter((element) => element.checkVisibility({ visibilityProperty: true }))
+        .map((element) => element.getBoundingClientRect())
     let count = 0
     for (let frame = 0; frame < 120; frame++) {
       await new Promise(requestAnimationFrame)

@@ -3,16 +3,16 @@ import { delimiter, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
-import { visitIn } from './cross-browser/puppeteer.ts'
-import { checkFromDisk, walk } from './cross-browser/walk.ts'
-import { watched } from './cross-browser/watched.ts'
-import { visitInWebKit } from './cross-browser/webkit.ts'
-import { openPrograms, writeAProgram } from './cross-browser/workshop.ts'
+import { createPuppeteerLauncher } from './cross-browser/puppeteer.ts'
+import { checkHistoryInSingleFileBuild, runSmokeTest } from './cross-browser/smoke-test.ts'
+import { startErrorProxy } from './cross-browser/error-proxy.ts'
+import { launchWebKit } from './cross-browser/webkit.ts'
+import { checkProgramLinks, solveFirstChallenge } from './cross-browser/workshop.ts'
 
-/** One walk through the page for all engines, in the window of a small laptop and in that of a phone. */
+/** Runs the same smoke test in every browser engine, at laptop and phone sizes. */
 
 const folders = [...(process.env['PATH'] ?? '').split(delimiter), '/Applications/Firefox.app/Contents/MacOS']
-const find = (...names: readonly string[]): string | undefined =>
+const findExecutable = (...names: readonly string[]): string | undefined =>
   folders.flatMap((folder) => names.map((name) => join(folder, name))).find((path) => existsSync(path))
 
 const sizes = [
@@ -21,58 +21,59 @@ const sizes = [
 ]
 
 const engines = [
-  { name: 'Chromium', path: process.env['CHROME_PATH'], visit: visitIn('chrome'), needs: 'chromium' },
+  {
+    name: 'Chromium',
+    path: process.env['CHROME_PATH'],
+    launch: createPuppeteerLauncher('chrome'),
+    packages: 'chromium',
+  },
   {
     name: 'Firefox',
-    path: process.env['FIREFOX_PATH'] ?? find('firefox', 'firefox-esr'),
-    visit: visitIn('firefox'),
-    needs: 'firefox-esr',
+    path: process.env['FIREFOX_PATH'] ?? findExecutable('firefox', 'firefox-esr'),
+    launch: createPuppeteerLauncher('firefox'),
+    packages: 'firefox-esr',
   },
   {
     name: 'WebKit',
-    path: find('xvfb-run') && find('WebKitWebDriver'),
-    visit: visitInWebKit,
-    needs: 'webkit2gtk-driver and xvfb',
+    path: findExecutable('xvfb-run') && findExecutable('WebKitWebDriver'),
+    launch: launchWebKit,
+    packages: 'webkit2gtk-driver and xvfb',
   },
 ]
 
-for (const { name, path, visit, needs } of engines) {
+for (const { name, path, launch, packages } of engines) {
   if (path === undefined) {
-    test.skip(`${name} is not installed, so nobody walks through it (Debian: ${needs}) @soak`, () => {})
+    test.skip(`${name} is not installed (Debian: ${packages}) @soak`, () => {})
     continue
   }
-  test(`the workshop and programs’ links in ${name}, served and as one file: the runs of the command line @soak`, async ({
-    baseURL,
-  }) => {
+  test(`${name}: programs match the CLI, both served and in the single-file build @soak`, async ({ baseURL }) => {
     test.setTimeout(300_000)
-    const site = await watched(baseURL ?? '')
-    const visitor = await visit(path, { width: 1280, height: 720 })
+    const proxy = await startErrorProxy(baseURL ?? '')
+    const driver = await launch(path, { width: 1280, height: 720 })
     try {
-      for (const address of [site.address, pathToFileURL(join(root, 'dist/faultline.html')).href]) {
-        await writeAProgram(visitor, address)
-        await openPrograms(visitor, address)
+      for (const url of [proxy.url, pathToFileURL(join(root, 'dist/faultline.html')).href]) {
+        await solveFirstChallenge(driver, url)
+        await checkProgramLinks(driver, url)
       }
-      expect(site.troubles).toEqual([])
+      expect(proxy.errors).toEqual([])
     } finally {
-      await visitor.leave()
-      site.close()
+      await driver.close()
+      proxy.close()
     }
   })
   for (const size of sizes) {
     const { width, height } = size
-    test(`a walk through the page in ${name}, ${width} × ${height}: the runs of the command line, and nothing cut off or lost @soak`, async ({
-      baseURL,
-    }) => {
+    test(`${name}, ${width} × ${height}: runs match the CLI, and the UI works @soak`, async ({ baseURL }) => {
       test.setTimeout(300_000)
-      const site = await watched(baseURL ?? '')
-      const visitor = await visit(path, size)
+      const proxy = await startErrorProxy(baseURL ?? '')
+      const driver = await launch(path, size)
       try {
-        await walk(visitor, site.address)
-        await checkFromDisk(visitor)
-        expect(site.troubles).toEqual([])
+        await runSmokeTest(driver, proxy.url)
+        await checkHistoryInSingleFileBuild(driver)
+        expect(proxy.errors).toEqual([])
       } finally {
-        await visitor.leave()
-        site.close()
+        await driver.close()
+        proxy.close()
       }
     })
   }

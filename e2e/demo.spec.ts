@@ -1,122 +1,137 @@
 import { expect, test, type Page } from '@playwright/test'
-import { code, onTheWeb, publish, read } from './pages/qr-reader.ts'
-import { demoNote, demoTitle, expectTheDemo, prepare, stopAct, stopForm, stops, undoStop } from './pages/demo.ts'
-import { coming, openSpeaker, present } from './pages/presentation.ts'
-import { violations } from './pages/measure.ts'
-import { heading, laptop, machine, open, phone, press, projector, ready, tabTo } from './pages/page.ts'
-import { openFile, runChecksum, save, settled } from './pages/share.ts'
-import { unfold } from './pages/inspector.ts'
+import { qrCode, publicOrigin, serveAtPublicOrigin, scanQrCode } from './pages/qr-reader.ts'
+import {
+  demoNote,
+  demoTitle,
+  expectDemo,
+  prepareDemo,
+  stopActionButton,
+  stopForm,
+  stopItems,
+  undoStop,
+} from './pages/demo.ts'
+import { nextSlide, openSpeaker, currentSlide } from './pages/presentation.ts'
+import { findAxeViolations } from './pages/layout-checks.ts'
+import {
+  heading,
+  laptop,
+  newIsolatedPage,
+  openApp,
+  phone,
+  press,
+  projector,
+  waitUntilReady,
+  tabTo,
+} from './pages/app-shell.ts'
+import { openFile, runChecksum, download, waitForAutosave } from './pages/share.ts'
+import { expandSection } from './pages/inspector.ts'
 import { node } from './pages/stage.ts'
-import { question, saying } from './pages/story.ts'
-import { nextStop, now, pauseButton, step } from './pages/time.ts'
+import { question, narration } from './pages/narration.ts'
+import { nextStop, getPlayheadMs, pauseButton, stepForward } from './pages/playback.ts'
 
-/** From the desk to the last row: what a lecturer prepares on one machine is given on another, and goes home on a third. */
+const readClipboard = (page: Page) => page.evaluate(() => navigator.clipboard.readText())
 
-const copied = (page: Page) => page.evaluate(() => navigator.clipboard.readText())
-
-test('a lecturer prepares a demo, gives it with a clicker, and the audience takes the moment home @soak', async ({
-  browser,
-}) => {
+test('a demo is authored, presented with a clicker and shared by QR code @soak', async ({ browser }) => {
   test.slow()
-  const desk = await machine(browser, {
+  const author = await newIsolatedPage(browser, {
     ...laptop,
     permissions: ['clipboard-read', 'clipboard-write'],
   })
-  await prepare(desk)
-  await expectTheDemo(desk)
-  await stopAct(desk, 'Delete stop 3').click()
-  await expect(stops(desk)).toHaveCount(2)
-  await undoStop(desk)
-  await expectTheDemo(desk)
-  await stopAct(desk, 'Copy link').click()
-  const link = await copied(desk)
-  const file = await save(desk, 'Save as a scenario file')
+  await prepareDemo(author)
+  await expectDemo(author)
+  await stopActionButton(author, 'Delete stop 3').click()
+  await expect(stopItems(author)).toHaveCount(2)
+  await undoStop(author)
+  await expectDemo(author)
+  await stopActionButton(author, 'Copy link').click()
+  const link = await readClipboard(author)
+  const file = await download(author, 'Save as a scenario file')
   expect(file.suggestedFilename()).toBe('faultline-two-deaths-on-a-tuesday.json')
-  await settled(desk)
-  await desk.reload()
-  await ready(desk)
-  await expectTheDemo(desk)
+  await waitForAutosave(author)
+  await author.reload()
+  await waitUntilReady(author)
+  await expectDemo(author)
 
-  const hall = await machine(browser, projector)
-  await publish(hall)
-  await hall.goto(`${onTheWeb.baseURL}?theme=projector${link.slice(link.indexOf('#'))}`)
-  await ready(hall)
-  await expect(heading(hall)).toHaveText(demoTitle)
-  expect(await now(hall)).toBe(0)
-  const speaker = await openSpeaker(hall)
-  await expect(coming(speaker)).toContainText(demoNote)
+  const audience = await newIsolatedPage(browser, projector)
+  await serveAtPublicOrigin(audience)
+  await audience.goto(`${publicOrigin.baseURL}?theme=projector${link.slice(link.indexOf('#'))}`)
+  await waitUntilReady(audience)
+  await expect(heading(audience)).toHaveText(demoTitle)
+  expect(await getPlayheadMs(audience)).toBe(0)
+  const speaker = await openSpeaker(audience)
+  await expect(nextSlide(speaker)).toContainText(demoNote)
 
-  // A clicker sends these, to whichever window has the focus.
+  // A clicker sends PageDown to whichever window has the focus.
   await nextStop(speaker)
-  await expect(question(hall)).toContainText('Who notices?')
-  await expect(hall.locator('body')).not.toContainText(demoNote)
+  await expect(question(audience)).toContainText('Who notices?')
+  await expect(audience.locator('body')).not.toContainText(demoNote)
   await nextStop(speaker)
-  await expect(saying(hall)).toContainText('Right: “Nobody”.')
+  await expect(narration(audience)).toContainText('Right: “Nobody”.')
   await nextStop(speaker)
-  await expect(saying(hall)).toContainText('Nobody has noticed.')
-  await expect(coming(speaker)).toContainText('This is what is left.')
+  await expect(narration(audience)).toContainText('Nobody has noticed.')
+  await expect(nextSlide(speaker)).toContainText('This is what is left.')
   await speaker.close()
-  await nextStop(hall)
-  await expect(saying(hall)).toContainText('This is what is left.')
-  const again = await openSpeaker(hall)
-  await expect(present(again)).toContainText('This is what is left.')
-  await press(again, 'PageUp')
-  await expect(saying(hall)).toContainText('Nobody has noticed.')
+  await nextStop(audience)
+  await expect(narration(audience)).toContainText('This is what is left.')
+  const reopened = await openSpeaker(audience)
+  await expect(currentSlide(reopened)).toContainText('This is what is left.')
+  await press(reopened, 'PageUp')
+  await expect(narration(audience)).toContainText('Nobody has noticed.')
 
-  await hall.bringToFront()
-  await press(hall, 'e')
-  const short = hall.getByRole('button', { name: 'Show the run without its stops' })
-  await expect(code(hall).or(short)).toBeVisible()
-  if (await short.isVisible()) await short.click()
-  const { text, modulePx } = await read(hall)
+  await audience.bringToFront()
+  await press(audience, 'e')
+  const shortLinkButton = audience.getByRole('button', { name: 'Show the run without its stops' })
+  await expect(qrCode(audience).or(shortLinkButton)).toBeVisible()
+  if (await shortLinkButton.isVisible()) await shortLinkButton.click()
+  const { text, modulePx } = await scanQrCode(audience)
   expect(modulePx).toBeGreaterThanOrEqual(8)
-  const characters = (await runChecksum(hall).textContent()) ?? ''
-  expect(characters).toMatch(/^\w{4}$/)
+  const checksum = (await runChecksum(audience).textContent()) ?? ''
+  expect(checksum).toMatch(/^\w{4}$/)
 
-  const student = await machine(browser, phone)
-  await publish(student)
+  const student = await newIsolatedPage(browser, phone)
+  await serveAtPublicOrigin(student)
   await student.goto(text)
-  await ready(student)
-  expect(await now(student)).toBe(await now(hall))
+  await waitUntilReady(student)
+  expect(await getPlayheadMs(student)).toBe(await getPlayheadMs(audience))
   await expect(pauseButton(student)).toHaveCount(0)
-  await expect(student.getByText(characters)).toBeVisible()
+  await expect(student.getByText(checksum)).toBeVisible()
 
   await openFile(student, await file.path())
-  await expectTheDemo(student)
-  for (const page of [desk, hall, student]) await page.context().close()
+  await expectDemo(student)
+  for (const page of [author, audience, student]) await page.context().close()
 })
 
-test('a stop is added by keyboard alone, and what is written stays until it is', async ({ page }) => {
-  await open(page)
+test('adds and reorders a stop by keyboard, and keeps the draft across tabs', async ({ page }) => {
+  await openApp(page)
   await node(page, 'S2').focus()
-  await step(page, 4)
-  const at = await now(page)
+  await stepForward(page, 4)
+  const atMs = await getPlayheadMs(page)
   await press(page, 'a')
-  const words = stopForm(page).getByLabel('What is said')
-  await expect(words).toBeFocused()
+  const captionInput = stopForm(page).getByLabel('What is said')
+  await expect(captionInput).toBeFocused()
   await page.keyboard.type('Look at S2.')
-  expect(await now(page)).toBe(at)
+  expect(await getPlayheadMs(page)).toBe(atMs)
 
   await page.getByRole('tab', { name: 'Script' }).focus()
   await press(page, 'ArrowLeft', 'ArrowRight')
-  await expect(words).toHaveValue('Look at S2.')
+  await expect(captionInput).toHaveValue('Look at S2.')
   await tabTo(page, /^Add the stop$/)
   await press(page, 'Enter')
-  await expect(stops(page).first()).toContainText('Look at S2.')
+  await expect(stopItems(page).first()).toContainText('Look at S2.')
 
   await page.getByRole('tab', { name: 'Script' }).focus()
   await tabTo(page, /^Say stop 1 later/)
   await press(page, 'Enter')
-  await expect(stops(page).nth(1)).toContainText('Look at S2.')
-  await expect(stopAct(page, 'Say stop 2 later, in the place of the one after')).toBeFocused()
+  await expect(stopItems(page).nth(1)).toContainText('Look at S2.')
+  await expect(stopActionButton(page, 'Say stop 2 later, in the place of the one after')).toBeFocused()
   await press(page, 'Control+z')
-  await expect(stops(page).first()).toContainText('Look at S2.')
+  await expect(stopItems(page).first()).toContainText('Look at S2.')
 })
 
-test('what is missing of a stop is told at its field, in either colours @soak', async ({ page }) => {
-  await open(page)
-  await unfold(page, 'Script', 'Where it stops')
-  await stopAct(page, 'Add a stop here').click()
+test('the stop form shows accessible validation errors in both themes @soak', async ({ page }) => {
+  await openApp(page)
+  await expandSection(page, 'Script', 'Where it stops')
+  await stopActionButton(page, 'Add a stop here').click()
   const addButton = stopForm(page).getByRole('button', { name: 'Add the stop' })
   const field = (name: string) => stopForm(page).getByLabel(name, { exact: true })
   await addButton.click()
@@ -128,7 +143,7 @@ test('what is missing of a stop is told at its field, in either colours @soak', 
   await expect(stopForm(page).getByText('A question needs two answers at least.')).toBeVisible()
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme })
-    expect(await violations(page, 'aside')).toEqual([])
+    expect(await findAxeViolations(page, 'aside')).toEqual([])
   }
   await field('Answer B').fill('That')
   await stopForm(page).getByLabel('Answer B is right').check()

@@ -4,95 +4,93 @@ import type { AddressInfo } from 'node:net'
 import { dirname, extname, join, normalize } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
-import { frame, frameAnswers, frameButton, frameClock, frameNext } from './pages/embed.ts'
-import { violations } from './pages/measure.ts'
-import { notice, open, openDrawer, ready } from './pages/page.ts'
-import { embedCode, shared } from './pages/share.ts'
+import { embedFrame, embedAnswers, embedButton, embedScrubber, embedNextSteps } from './pages/embed.ts'
+import { findAxeViolations } from './pages/layout-checks.ts'
+import { notice, openApp, openDrawer, waitUntilReady } from './pages/app-shell.ts'
+import { embedCode, getShareLink } from './pages/share.ts'
 import { history } from './pages/inspector.ts'
 import { expectDown, node } from './pages/stage.ts'
-import { answers, question } from './pages/story.ts'
-import { clock, nextEvent, nextStop, now } from './pages/time.ts'
+import { answers, question } from './pages/narration.ts'
+import { scrubber, nextEvent, nextStop, getPlayheadMs } from './pages/playback.ts'
 
-/** Faultline within other people's pages. */
+/** The app embedded in other pages, and its `postMessage` API. */
 
 test.describe('the example page', () => {
-  const said = (page: Page) => page.getByRole('list').last()
+  const eventLog = (page: Page) => page.getByRole('list').last()
 
-  test('plays it, hears what happens and what breaks, and its own address is left alone @whole', async ({ page }) => {
+  test('controls the embed and receives events and verdicts without changing the URL @whole', async ({ page }) => {
     await page.goto('/embed-example.html')
     const { url, entries } = await page.evaluate(() => ({ url: location.href, entries: history.length }))
-    await expect(said(page)).toContainText('Ready: ')
-    await expect(frame(page).getByRole('banner')).toHaveCount(0)
-    await expect(frame(page).getByRole('complementary')).toHaveCount(0)
+    await expect(eventLog(page)).toContainText('Ready: ')
+    await expect(embedFrame(page).getByRole('banner')).toHaveCount(0)
+    await expect(embedFrame(page).getByRole('complementary')).toHaveCount(0)
 
     await page.getByRole('button', { name: 'Play' }).click()
-    await expect(frameButton(page, 'Pause')).toBeVisible()
+    await expect(embedButton(page, 'Pause')).toBeVisible()
     await page.getByRole('button', { name: 'Pause' }).click()
-    await expect(frameButton(page, 'Play')).toBeVisible()
+    await expect(embedButton(page, 'Play')).toBeVisible()
     await expect.poll(async () => Number(await page.locator('#time').textContent())).toBeGreaterThan(0)
 
     await page.getByRole('button', { name: 'To the cut' }).click()
-    await expect(frameClock(page)).toHaveAttribute('aria-valuenow', '3050')
+    await expect(embedScrubber(page)).toHaveAttribute('aria-valuenow', '3050')
     await page.getByRole('button', { name: 'Crash S2' }).click()
-    await expect(said(page)).toContainText('S2 crashes')
-    await expectDown(frame(page), 'S2')
+    await expect(eventLog(page)).toContainText('S2 crashes')
+    await expectDown(embedFrame(page), 'S2')
     await page.getByRole('button', { name: 'Crash S2' }).click()
 
-    // What its question is about is another run by now: nothing holds it before a promise breaks.
-    await node(frame(page), 'S1').press('End')
+    // The crash forked the run, so no question stops playback before the violation.
+    await node(embedFrame(page), 'S1').press('End')
     await expect(page.locator('#standing')).toContainText('is broken')
 
     await page.getByRole('button', { name: 'Split votes' }).click()
-    await expect(said(page)).toContainText('Ready: Split votes')
+    await expect(eventLog(page)).toContainText('Ready: Split votes')
     expect(await page.evaluate(() => ({ url: location.href, entries: history.length }))).toEqual({
       url,
       entries,
     })
-    // Nor does the frame write its own address.
+    // The iframe does not change its own URL either.
     expect(page.frames()[1]?.url()).not.toContain('#')
   })
 
-  test('what comes next opens in another tab, at this moment, and the frame stays what it is @soak', async ({
-    page,
-  }) => {
+  test('opens the full app in a new tab at the same moment, leaving the embed as is @soak', async ({ page }) => {
     await page.goto('/embed-example.html')
-    await frame(page).locator('html[data-ready]').waitFor()
-    await node(frame(page), 'S1').press('PageDown')
-    await frameAnswers(page).getByRole('button', { name: 'It commits' }).click()
-    await node(frame(page), 'S1').press('End')
-    await expect(frameNext(page)).toContainText('The fix: OK only once a majority has it.')
-    // Nothing that needs the whole page is among them.
-    await expect(frameNext(page).getByRole('button')).toHaveText([
+    await embedFrame(page).locator('html[data-ready]').waitFor()
+    await node(embedFrame(page), 'S1').press('PageDown')
+    await embedAnswers(page).getByRole('button', { name: 'It commits' }).click()
+    await node(embedFrame(page), 'S1').press('End')
+    await expect(embedNextSteps(page)).toContainText('The fix: OK only once a majority has it.')
+    // Actions that need the full app are not offered.
+    await expect(embedNextSteps(page).getByRole('button')).toHaveText([
       'Play again',
       'Back to the timeline',
       'Where this happened for real',
     ])
-    const address = page.frames()[1]?.url()
+    const frameUrl = page.frames()[1]?.url()
     for (const name of ['Go on in Faultline, in a new tab', 'Open in Faultline']) {
-      const [whole] = await Promise.all([
+      const [newTab] = await Promise.all([
         page.context().waitForEvent('page'),
-        frame(page).getByRole('link', { name }).click(),
+        embedFrame(page).getByRole('link', { name }).click(),
       ])
-      await ready(whole)
-      await expect(whole.getByRole('banner')).toBeVisible()
-      await whole.getByRole('button', { name: 'Back to the timeline' }).click()
-      await expect.poll(() => now(whole)).toBe(12_000)
-      await whole.close()
+      await waitUntilReady(newTab)
+      await expect(newTab.getByRole('banner')).toBeVisible()
+      await newTab.getByRole('button', { name: 'Back to the timeline' }).click()
+      await expect.poll(() => getPlayheadMs(newTab)).toBe(12_000)
+      await newTab.close()
     }
-    expect(page.frames()[1]?.url()).toBe(address)
-    await frameNext(page).getByRole('button', { name: 'Back to the timeline' }).click()
-    await expect(frameClock(page)).toHaveAttribute('aria-valuenow', '12000')
+    expect(page.frames()[1]?.url()).toBe(frameUrl)
+    await embedNextSteps(page).getByRole('button', { name: 'Back to the timeline' }).click()
+    await expect(embedScrubber(page)).toHaveAttribute('aria-valuenow', '12000')
   })
 })
 
-test.describe('a slide of reveal.js, on another site', () => {
+test.describe('in a cross-origin reveal.js slide', () => {
   const reveal = dirname(fileURLToPath(import.meta.resolve('reveal.js')))
   let server: Server
-  const slides = (address: string) => `<!doctype html><title>Slides</title>
+  const slidesHtml = (frameUrl: string) => `<!doctype html><title>Slides</title>
     <link rel="stylesheet" href="/reveal.css">
     <div class="reveal"><div class="slides">
       <section><h1>First</h1></section>
-      <section><iframe data-src="${address}" title="Faultline" width="640" height="400"></iframe></section>
+      <section><iframe data-src="${frameUrl}" title="Faultline" width="640" height="400"></iframe></section>
     </div></div>
     <script type="module">
       import Reveal from '/reveal.mjs'
@@ -106,7 +104,7 @@ test.describe('a slide of reveal.js, on another site', () => {
       const { pathname, searchParams } = new URL(request.url ?? '/', 'http://localhost')
       if (pathname === '/') {
         response.setHeader('content-type', 'text/html')
-        response.end(slides(searchParams.get('frame') ?? ''))
+        response.end(slidesHtml(searchParams.get('frame') ?? ''))
         return
       }
       const types: Record<string, string> = { '.mjs': 'text/javascript', '.css': 'text/css' }
@@ -125,149 +123,148 @@ test.describe('a slide of reveal.js, on another site', () => {
   })
   const site = () => `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 
-  interface Heard {
+  interface EmbedMessage {
     readonly type: string
     readonly message?: string
     readonly holds?: boolean
   }
-  const heard = (page: Page, type: string) =>
+  const getMessages = (page: Page, type: string) =>
     page.evaluate(
-      (wanted) => (window as unknown as { heard: Heard[] }).heard.filter((one) => one.type === wanted),
+      (wantedType) =>
+        (window as unknown as { heard: EmbedMessage[] }).heard.filter((message) => message.type === wantedType),
       type,
     )
-  const tell = (page: Page, message: object) =>
-    page.evaluate((said) => {
-      document.querySelector('iframe')?.contentWindow?.postMessage({ faultline: 1, ...said }, '*')
+  const postCommand = (page: Page, message: object) =>
+    page.evaluate((payload) => {
+      document.querySelector('iframe')?.contentWindow?.postMessage({ faultline: 1, ...payload }, '*')
     }, message)
 
   async function openSlide(page: Page, baseURL: string | undefined, query = ''): Promise<void> {
-    const address = `${baseURL ?? ''}?embed=1&amp;controls=0&amp;theme=light${query}`
-    await page.goto(`${site()}/?frame=${encodeURIComponent(address)}`)
+    const frameUrl = `${baseURL ?? ''}?embed=1&amp;controls=0&amp;theme=light${query}`
+    await page.goto(`${site()}/?frame=${encodeURIComponent(frameUrl)}`)
     await page.waitForFunction(() => 'deck' in window)
     await page.keyboard.press('ArrowRight')
     await expect(page).toHaveURL(/#\/1$/)
-    await frame(page).locator('html[data-ready]').waitFor()
-    // reveal.js may load the frame once more: the picture that is there before the page does not count.
-    await expect(node(frame(page).locator('#root'), 'S1')).toBeVisible()
+    await embedFrame(page).locator('html[data-ready]').waitFor()
+    // reveal.js may reload the iframe, so wait for the live stage in `#root`, not the prerendered one.
+    await expect(node(embedFrame(page).locator('#root'), 'S1')).toBeVisible()
   }
 
-  test('ready, play, events, a refused act, a verdict', async ({ page, baseURL }) => {
+  test('posts ready, time, event, error and verdict messages', async ({ page, baseURL }) => {
     await openSlide(page, baseURL, `&amp;origin=${site()}`)
-    await expect.poll(() => heard(page, 'ready')).toHaveLength(1)
+    await expect.poll(() => getMessages(page, 'ready')).toHaveLength(1)
     const url = page.url()
-    await expect(frameButton(page, 'Play')).toHaveCount(0)
+    await expect(embedButton(page, 'Play')).toHaveCount(0)
 
-    await tell(page, { type: 'play' })
-    await expect.poll(async () => (await heard(page, 'time')).length).toBeGreaterThan(3)
-    await tell(page, { type: 'intervene', line: { do: 'crash', node: 'nobody' } })
-    await expect.poll(() => heard(page, 'error')).toHaveLength(1)
-    expect((await heard(page, 'error'))[0]?.message).toContain('nobody')
-    await expect.poll(() => heard(page, 'event'), { timeout: 15_000 }).not.toHaveLength(0)
+    await postCommand(page, { type: 'play' })
+    await expect.poll(async () => (await getMessages(page, 'time')).length).toBeGreaterThan(3)
+    await postCommand(page, { type: 'intervene', line: { do: 'crash', node: 'nobody' } })
+    await expect.poll(() => getMessages(page, 'error')).toHaveLength(1)
+    expect((await getMessages(page, 'error'))[0]?.message).toContain('nobody')
+    await expect.poll(() => getMessages(page, 'event'), { timeout: 15_000 }).not.toHaveLength(0)
 
-    // The first question is passed by, then the end.
-    await tell(page, { type: 'seek', ms: 4000 })
-    await tell(page, { type: 'play' })
-    await tell(page, { type: 'seek', ms: 9000 })
+    // Seek past the first question, then past the violation.
+    await postCommand(page, { type: 'seek', ms: 4000 })
+    await postCommand(page, { type: 'play' })
+    await postCommand(page, { type: 'seek', ms: 9000 })
     await expect
-      .poll(async () => (await heard(page, 'verdict')).filter(({ holds }) => holds === false).length)
+      .poll(async () => (await getMessages(page, 'verdict')).filter(({ holds }) => holds === false).length)
       .toBeGreaterThan(0)
     expect(page.url()).toBe(url)
   })
 
-  test('a page of another origin than the named one is neither heard nor spoken to', async ({ page, baseURL }) => {
+  test('neither accepts nor sends messages if the parent has another origin', async ({ page, baseURL }) => {
     await openSlide(page, baseURL, '&amp;origin=https://elsewhere.example')
-    await tell(page, { type: 'seek', ms: 1000 })
+    await postCommand(page, { type: 'seek', ms: 1000 })
     await page.waitForTimeout(300)
-    expect(await heard(page, 'ready')).toHaveLength(0)
-    await expect(node(frame(page), 'S1')).toHaveAccessibleName(/S1/)
-    await expect(frame(page).getByRole('button', { name: 'Play' })).toBeVisible()
+    expect(await getMessages(page, 'ready')).toHaveLength(0)
+    await expect(node(embedFrame(page), 'S1')).toHaveAccessibleName(/S1/)
+    await expect(embedFrame(page).getByRole('button', { name: 'Play' })).toBeVisible()
   })
 
-  test('a window beside it is not heard @soak', async ({ page, baseURL }) => {
+  test('ignores messages from a sibling iframe @soak', async ({ page, baseURL }) => {
     await openSlide(page, baseURL)
-    await expect.poll(() => heard(page, 'ready')).toHaveLength(1)
+    await expect.poll(() => getMessages(page, 'ready')).toHaveLength(1)
     await page.evaluate(() => {
-      const beside = document.body.appendChild(document.createElement('iframe'))
-      const script = beside.contentDocument?.createElement('script')
-      if (!script) throw new Error('It has a document of its own')
+      const sibling = document.body.appendChild(document.createElement('iframe'))
+      const script = sibling.contentDocument?.createElement('script')
+      if (!script) throw new Error('The iframe has no document')
       script.textContent = `parent.document.querySelector('.slides iframe').contentWindow.postMessage({ faultline: 1, type: 'seek', ms: 1000 }, '*')`
-      beside.contentDocument?.body.append(script)
+      sibling.contentDocument?.body.append(script)
     })
     await page.waitForTimeout(300)
-    expect(await heard(page, 'time')).toHaveLength(1)
-    await tell(page, { type: 'seek', ms: 1000 })
-    await expect.poll(() => heard(page, 'time')).toHaveLength(2)
+    expect(await getMessages(page, 'time')).toHaveLength(1)
+    await postCommand(page, { type: 'seek', ms: 1000 })
+    await expect.poll(() => getMessages(page, 'time')).toHaveLength(2)
   })
 })
 
-test('the code that Share offers opens at the moment that is shown @whole', async ({ page, context }) => {
-  await open(page)
+test('the embed code from Share opens at the current moment @whole', async ({ page, context }) => {
+  await openApp(page)
   await nextEvent(page)
-  const { link } = await shared(page)
-  const at = await now(page)
+  const { link } = await getShareLink(page)
+  const atMs = await getPlayheadMs(page)
   await openDrawer(page, 'Share')
   await page.getByRole('combobox', { name: 'Look' }).selectOption('Dark')
   await page.getByRole('checkbox', { name: 'Controls' }).uncheck()
   expect(await embedCode(page).inputValue()).toContain(`?embed=1&amp;controls=0&amp;theme=dark${link}`)
 
   await page.getByRole('checkbox', { name: 'Controls' }).check()
-  const whole = await embedCode(page).inputValue()
+  const snippet = await embedCode(page).inputValue()
   const blog = await context.newPage()
   await blog.route('**/blog.html', (route) =>
-    route.fulfill({ contentType: 'text/html', body: `<!doctype html><title>Blog</title>${whole}` }),
+    route.fulfill({ contentType: 'text/html', body: `<!doctype html><title>Blog</title>${snippet}` }),
   )
   await blog.goto('/blog.html')
-  await expect(frameClock(blog)).toHaveAttribute('aria-valuenow', String(at))
-  await frameButton(blog, 'Play').click()
-  await expect(frameClock(blog)).not.toHaveAttribute('aria-valuenow', String(at))
+  await expect(embedScrubber(blog)).toHaveAttribute('aria-valuenow', String(atMs))
+  await embedButton(blog, 'Play').click()
+  await expect(embedScrubber(blog)).not.toHaveAttribute('aria-valuenow', String(atMs))
   await expect(blog).toHaveURL(/blog\.html$/)
 })
 
-test('what its address asks for and it does not know it does without; a link that cannot be opened is told in words @whole', async ({
-  page,
-}) => {
-  const complaints: string[] = []
-  page.on('console', (message) => complaints.push(message.text()))
-  page.on('pageerror', ({ message }) => complaints.push(message))
-  await open(page, '?embed=1&scenario=Z99&variant=none&theme=pink&controls=perhaps&autoplay=yes&lang=tlh')
-  await expect(clock(page)).toBeVisible()
+test('ignores unknown URL parameters and explains an invalid link @whole', async ({ page }) => {
+  const output: string[] = []
+  page.on('console', (message) => output.push(message.text()))
+  page.on('pageerror', ({ message }) => output.push(message))
+  await openApp(page, '?embed=1&scenario=Z99&variant=none&theme=pink&controls=perhaps&autoplay=yes&lang=tlh')
+  await expect(scrubber(page)).toBeVisible()
   await expect(page).toHaveTitle(/Faultline/)
   await expect(notice(page)).toContainText('There is no scenario “Z99”')
-  expect(complaints).toEqual([])
-  await open(page, '?embed=1#hello')
+  expect(output).toEqual([])
+  await openApp(page, '?embed=1#hello')
   await expect(notice(page)).toContainText('not a Faultline link')
 })
 
-for (const [width, height, leastStage] of [
+for (const [width, height, minStageHeight] of [
   [640, 400, 140],
   [400, 300, 54],
   [320, 480, 140],
 ] as const) {
-  test(`in ${width} × ${height} a question shows all its answers, and nothing scrolls @soak`, async ({ page }) => {
+  test(`at ${width} × ${height}, all answers fit without scrolling @soak`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     for (const query of ['&theme=dark', '&scenario=E1&controls=0', '&lang=ar-XB', '&scenario=F2']) {
-      await open(page, `?embed=1${query}`)
-      expect(await violations(page), query).toEqual([])
+      await openApp(page, `?embed=1${query}`)
+      expect(await findAxeViolations(page), query).toEqual([])
       await nextStop(page)
       await expect(question(page)).toBeInViewport({ ratio: 1 })
       await expect(answers(page)).toBeVisible()
       const options = await answers(page).getByRole('button').all()
       expect(options.length).toBeGreaterThanOrEqual(4)
       for (const option of options) await expect(option, query).toBeInViewport({ ratio: 1 })
-      const { beyond, stage } = await page.evaluate(() => {
+      const { overflow, stage } = await page.evaluate(() => {
         const { scrollWidth } = document.documentElement
-        const hidden = ['.page-caption', '.page-timeline'].map((part) => {
-          const { scrollHeight, clientHeight } = document.querySelector(part)!
+        const hidden = ['.page-caption', '.page-timeline'].map((selector) => {
+          const { scrollHeight, clientHeight } = document.querySelector(selector)!
           return Math.max(0, scrollHeight - clientHeight)
         })
         return {
-          beyond: [...hidden, scrollWidth - innerWidth],
+          overflow: [...hidden, scrollWidth - innerWidth],
           stage: document.querySelector('.stage')!.getBoundingClientRect().height,
         }
       })
-      expect(beyond, query).toEqual([0, 0, 0])
-      expect(stage, query).toBeGreaterThanOrEqual(query === '&theme=dark' ? leastStage : 54)
-      expect(await violations(page), query).toEqual([])
+      expect(overflow, query).toEqual([0, 0, 0])
+      expect(stage, query).toBeGreaterThanOrEqual(query === '&theme=dark' ? minStageHeight : 54)
+      expect(await findAxeViolations(page), query).toEqual([])
     }
   })
 }

@@ -1,20 +1,39 @@
 import { truncate, writeFile } from 'node:fs/promises'
 import { expect, test, type Page } from '@playwright/test'
 import { fixturePath, hasTestData, testDataPath, testDataTitle } from '../src/testing/test-data.ts'
-import { checkFile, checkVerdict, checkView, histories, traceView } from './pages/library.ts'
-import { violations } from './pages/measure.ts'
-import { dropFile, dropFiles, laptop, machine, notice, open, openDrawer, phone, press, tabTo } from './pages/page.ts'
-import { bytesOf, save } from './pages/share.ts'
-import { inspector, promiseOf, unfold } from './pages/inspector.ts'
-import { choose, node } from './pages/stage.ts'
-import { nextEvent, now, playToTheEnd, step, stepUntil, toEnd, toStart } from './pages/time.ts'
+import { openHistoryFile, checkerVerdict, checkerView, historyList, traceView } from './pages/library.ts'
+import { findAxeViolations } from './pages/layout-checks.ts'
+import {
+  dropFile,
+  dropFiles,
+  laptop,
+  newIsolatedPage,
+  notice,
+  openApp,
+  openDrawer,
+  phone,
+  press,
+  tabTo,
+} from './pages/app-shell.ts'
+import { readDownload, download } from './pages/share.ts'
+import { inspector, guaranteeItem, expandSection } from './pages/inspector.ts'
+import { chooseNodeAction, node } from './pages/stage.ts'
+import {
+  nextEvent,
+  getPlayheadMs,
+  playToEnd,
+  stepForward,
+  stepUntil,
+  seekToEnd,
+  seekToStart,
+} from './pages/playback.ts'
 
-/** A history file on the page: read, judged, looked at, and no simulation in it. */
+/** Importing history files and vector-clock logs, which are checked or shown without a simulation. */
 
 const jepsen = (...lines: readonly string[]) =>
   lines.map((line) => `INFO  jepsen.util - ${line.replaceAll(' ', '\t')}`).join('\n')
 
-/** The read of line 10 is answered 2, after the cas to 3 of line 8 was done. */
+/** A history in which the read on line 10 returns 2 after the CAS to 3 completed on line 8. */
 const stale = jepsen(
   '0 :invoke :write 1',
   '0 :ok :write 1',
@@ -38,40 +57,38 @@ const operation = (call: number, ret: number, rest: object) => ({
   status: 'ok',
   ...rest,
 })
-const written = operation(0, 1, { f: 'write', v: 1 })
-const history = (id: string, seen: number, more: object = {}) =>
+const initialWrite = operation(0, 1, { f: 'write', v: 1 })
+const jsonHistory = (id: string, readValue: number, extra: object = {}) =>
   JSON.stringify({
     id,
     model: 'register',
     initial: null,
-    ...more,
-    ops: [written, operation(2, 3, { f: 'read', out: seen })],
+    ...extra,
+    ops: [initialWrite, operation(2, 3, { f: 'read', out: readValue })],
   })
 
-/** Write skew: each read what the other was about to change. */
-const skewed = `{:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:append :y 1]]}
+/** Write skew: each transaction reads the key that the other one writes. */
+const writeSkew = `{:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:append :y 1]]}
 {:process 1, :type :invoke, :f :txn, :value [[:r :y nil] [:append :x 1]]}
 {:process 0, :type :ok, :f :txn, :value [[:r :x []] [:append :y 1]]}
 {:process 1, :type :ok, :f :txn, :value [[:r :y []] [:append :x 1]]}
 {:process 2, :type :invoke, :f :txn, :value [[:r :x nil] [:r :y nil]]}
 {:process 2, :type :ok, :f :txn, :value [[:r :x [1]] [:r :y [1]]]}`
 
-const fileOf = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
+const textFile = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
 
-const stale10 = 'Not linearizable since line 10'
+const staleVerdict = 'Not linearizable since line 10'
 
-test('a chosen log shows since which line it is not linearizable, a dropped one too, and the run waits behind it', async ({
-  page,
-}) => {
-  await open(page)
+test('a chosen or dropped log shows its first non-linearizable line', async ({ page }) => {
+  await openApp(page)
   await nextEvent(page)
-  const at = await now(page)
-  await checkFile(page, fileOf('etcd.log', stale))
-  await expect(checkVerdict(page)).toHaveText(stale10)
-  await expect(checkView(page).getByRole('list', { name: 'Lines of the file' })).toContainText(':read\t2')
+  const atMs = await getPlayheadMs(page)
+  await openHistoryFile(page, textFile('etcd.log', stale))
+  await expect(checkerVerdict(page)).toHaveText(staleVerdict)
+  await expect(checkerView(page).getByRole('list', { name: 'Lines of the file' })).toContainText(':read\t2')
   await press(page, 'ArrowRight', 'Escape')
-  await expect(checkView(page)).toHaveCount(0)
-  expect(await now(page)).toBe(at)
+  await expect(checkerView(page)).toHaveCount(0)
+  expect(await getPlayheadMs(page)).toBe(atMs)
   await expect(page.getByRole('button', { name: 'Library' })).toBeFocused()
 
   const target = page.getByText('Drop the file here')
@@ -79,66 +96,63 @@ test('a chosen log shows since which line it is not linearizable, a dropped one 
   await expect(target).toBeVisible()
   await dropFile(page, 'etcd.log', stale)
   await expect(target).toHaveCount(0)
-  await expect(checkVerdict(page)).toHaveText(stale10)
-  // What cannot be read changes nothing.
+  await expect(checkerVerdict(page)).toHaveText(staleVerdict)
+  // An invalid file leaves the current result on screen.
   await dropFile(page, 'odd.log', jepsen('0 :invoke :read nil', '1 :ok :read 1'))
   await expect(notice(page).last()).toContainText('odd.log, line 2')
-  await expect(checkVerdict(page)).toHaveText(stale10)
+  await expect(checkerVerdict(page)).toHaveText(staleVerdict)
 })
 
-test('what cannot be read is told with line and column, what is too large with a remedy; words are no file @whole', async ({
-  page,
-}, info) => {
+test('reports parse errors and oversized files, and ignores dragged text @whole', async ({ page }, info) => {
   const large = info.outputPath('large.edn')
   await writeFile(large, '')
   await truncate(large, 65 * 1024 * 1024)
-  await open(page)
-  await checkFile(page, fileOf('cut.edn', '[{:process 0, :type :invoke, :f :read, :value nil}\n {:process 0, :type'))
+  await openApp(page)
+  await openHistoryFile(
+    page,
+    textFile('cut.edn', '[{:process 0, :type :invoke, :f :read, :value nil}\n {:process 0, :type'),
+  )
   await expect(notice(page)).toContainText(/cut\.edn, line 2, column \d+: .*expected/)
-  await expect(checkView(page)).toHaveCount(0)
-  await checkFile(page, large)
+  await expect(checkerView(page)).toHaveCount(0)
+  await openHistoryFile(page, large)
   await expect(notice(page).last()).toContainText('65 MiB')
   await expect(notice(page).last()).toContainText('npm run -s check')
 
-  const isTaken = await page.evaluate(() => {
+  const isAccepted = await page.evaluate(() => {
     const dataTransfer = new DataTransfer()
     dataTransfer.setData('text/plain', 'words')
     const event = new DragEvent('dragover', { dataTransfer, bubbles: true, cancelable: true })
     return !document.body.dispatchEvent(event)
   })
-  expect(isTaken).toBe(false)
+  expect(isAccepted).toBe(false)
 })
 
-test('a log with vector clocks opens as a trace; what cannot be read is left out only when asked; its link opens it elsewhere', async ({
-  page,
-}) => {
-  const clocked = ['a {"a":1} asks', 'b {"b":1} sleeps', 'b {"b":2,"a":1} is woken', 'b {"b":2} again'].join('\n')
-  await open(page)
-  await dropFile(page, 'mine.log', clocked)
+test('opens a vector-clock log, skips bad lines on request and shares it by link', async ({ page }) => {
+  const log = ['a {"a":1} asks', 'b {"b":1} sleeps', 'b {"b":2,"a":1} is woken', 'b {"b":2} again'].join('\n')
+  await openApp(page)
+  await dropFile(page, 'mine.log', log)
   await expect(notice(page)).toContainText('mine.log, line 4: event 2 of b stands in line 3 already')
   await expect(traceView(page)).toHaveCount(0)
   await notice(page).getByRole('button', { name: 'Leave it out' }).click()
   await traceView(page).getByLabel('Find events').fill('woken')
   await traceView(page).getByRole('listitem').getByRole('button', { name: 'b: is woken' }).click()
   await expect(traceView(page)).toContainText('2 events may have influenced it')
-  expect(await violations(page, 'dialog')).toEqual([])
+  expect(await findAxeViolations(page, 'dialog')).toEqual([])
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await traceView(page).getByRole('button', { name: 'Link to this trace' }).click()
   await traceView(page).getByRole('button', { name: 'Copy link' }).click()
   await expect(traceView(page)).toContainText('The link is copied')
-  const address = await page.evaluate(() => navigator.clipboard.readText())
+  const url = await page.evaluate(() => navigator.clipboard.readText())
   await press(page, 'Escape')
   await expect(traceView(page)).toHaveCount(0)
 
   await page.goto('about:blank')
-  await open(page, address.slice(address.indexOf('#')))
+  await openApp(page, url.slice(url.indexOf('#')))
   await expect(traceView(page).getByRole('listitem')).toHaveText(['a: asks', 'b: sleeps', 'b: is woken'])
 })
 
-test('the logs of several processes open as one trace; a question stands in front of it, and what is opened then takes its place @whole', async ({
-  page,
-}) => {
-  await open(page)
+test('merges several logs into one trace, which a later file replaces @whole', async ({ page }) => {
+  await openApp(page)
   await dropFiles(page, {
     'a.log': 'a {"a":1} asks\na {"a":2,"b":1} is told',
     'b.log': 'b {"b":1,"a":1} answers',
@@ -149,10 +163,10 @@ test('the logs of several processes open as one trace; a question stands in fron
   await expect(traceView(page).getByRole('listitem')).toHaveText(['a: sleeps'])
   await dropFile(page, 'odd.txt', 'nothing that could be read')
   await expect(notice(traceView(page))).toContainText('odd.txt, line 1')
-  await dropFiles(page, { 'one.log': stale, 'two.edn': skewed })
-  await expect(checkVerdict(page)).toHaveText(stale10)
+  await dropFiles(page, { 'one.log': stale, 'two.edn': writeSkew })
+  await expect(checkerVerdict(page)).toHaveText(staleVerdict)
   await expect(traceView(page)).toHaveCount(0)
-  await expect(histories(page).getByRole('listitem')).toHaveCount(2)
+  await expect(historyList(page).getByRole('listitem')).toHaveCount(2)
 })
 
 test('hiding a host keeps the causal order of the other hosts', async ({ page }) => {
@@ -161,7 +175,7 @@ test('hiding a host keeps the causal order of the other hosts', async ({ page })
     'relay {"shop":1,"relay":1} forwards',
     'depot {"shop":1,"relay":1,"depot":1} packs',
   ]
-  await open(page)
+  await openApp(page)
   await dropFiles(page, { 'three.log': log.join('\n'), 'notes.txt': 'not a log' })
   const view = traceView(page)
   await expect(view).toContainText('no vector clocks were found: notes.txt')
@@ -171,7 +185,7 @@ test('hiding a host keeps the causal order of the other hosts', async ({ page })
   await expect(view.locator('line[stroke-dasharray]')).toHaveCount(1)
   await view.getByRole('listitem').getByRole('button', { name: 'depot: packs' }).click()
   await expect(view).toContainText('1 event may have influenced it')
-  expect(await violations(page, 'dialog')).toEqual([])
+  expect(await findAxeViolations(page, 'dialog')).toEqual([])
   await view.getByRole('checkbox', { name: 'relay' }).check()
   await expect(view).toContainText('2 events may have influenced it')
 
@@ -179,115 +193,111 @@ test('hiding a host keeps the causal order of the other hosts', async ({ page })
   await expect(notice(view)).toContainText('Two events cannot each happen before the other')
 })
 
-test('a log whose own pattern would be tried for ever is given up, and the page answers all the while', async ({
-  page,
-}) => {
-  const hopeless = [String.raw`(?<host>(?:\w+\s?)+)! (?<clock>{.*}) (?<event>.*)`, '', 'a'.repeat(60)].join('\n')
+test('times out on a log pattern that backtracks forever, without blocking the page', async ({ page }) => {
+  const backtrackingLog = [String.raw`(?<host>(?:\w+\s?)+)! (?<clock>{.*}) (?<event>.*)`, '', 'a'.repeat(60)].join('\n')
   await page.clock.install()
-  await open(page)
-  const begun = page.waitForEvent('worker')
-  await dropFile(page, 'mine.log', hopeless)
-  await begun
+  await openApp(page)
+  const workerStarted = page.waitForEvent('worker')
+  await dropFile(page, 'mine.log', backtrackingLog)
+  await workerStarted
   await nextEvent(page)
   await page.clock.fastForward(21_000)
   await expect(notice(page)).toContainText('The pattern in the first line of mine.log found no end within 20 seconds')
   await expect(traceView(page)).toHaveCount(0)
 })
 
-test('of many histories each has its verdict, and where the file knows better, that is said @whole', async ({
-  page,
-}) => {
+test('checks every history in a file and flags unexpected verdicts @whole', async ({ page }) => {
   const many = [
-    history('fine', 1, { expected: 'ok' }),
-    history('ghost', 7, { expected: 'illegal' }),
-    history('surprise', 8, { expected: 'ok' }),
-    history('silent', 1),
+    jsonHistory('fine', 1, { expected: 'ok' }),
+    jsonHistory('ghost', 7, { expected: 'illegal' }),
+    jsonHistory('surprise', 8, { expected: 'ok' }),
+    jsonHistory('silent', 1),
   ].join('\n')
-  await open(page)
-  await checkFile(page, fileOf('many.jsonl', many))
-  await expect(histories(page).getByRole('status')).toHaveText('4 histories, 1 not as the file expects')
-  await expect(checkVerdict(page)).toHaveText('Linearizable')
-  await histories(page).getByRole('button', { name: '2 not linearizable' }).click()
-  await expect(histories(page).getByRole('listitem')).toHaveCount(2)
-  await expect(histories(page).getByRole('button', { name: /surprise/ })).toContainText('≠ file')
-  await histories(page).getByRole('button', { name: /ghost/ }).press('Enter')
-  await expect(checkVerdict(page)).toHaveText('Not linearizable since event 3')
+  await openApp(page)
+  await openHistoryFile(page, textFile('many.jsonl', many))
+  await expect(historyList(page).getByRole('status')).toHaveText('4 histories, 1 not as the file expects')
+  await expect(checkerVerdict(page)).toHaveText('Linearizable')
+  await historyList(page).getByRole('button', { name: '2 not linearizable' }).click()
+  await expect(historyList(page).getByRole('listitem')).toHaveCount(2)
+  await expect(historyList(page).getByRole('button', { name: /surprise/ })).toContainText('≠ file')
+  await historyList(page).getByRole('button', { name: /ghost/ }).press('Enter')
+  await expect(checkerVerdict(page)).toHaveText('Not linearizable since event 3')
 
-  // Judged as something else.
-  await checkView(page).getByLabel('At first').fill('anything')
+  // Check again with another initial value and model.
+  await checkerView(page).getByLabel('At first').fill('anything')
   await press(page, 'Enter')
-  await expect(checkVerdict(page)).toHaveText(/^Not linearizable/)
-  await checkView(page).getByLabel('Judged as').selectOption('mutex')
+  await expect(checkerVerdict(page)).toHaveText(/^Not linearizable/)
+  await checkerView(page).getByLabel('Judged as').selectOption('mutex')
   await expect(notice(page).last()).toContainText('which a mutex does not know')
   await tabTo(page, /^Back to the run/)
   await press(page, 'Enter')
-  await expect(checkView(page)).toHaveCount(0)
+  await expect(checkerView(page)).toHaveCount(0)
   await expect(node(page, 'S1')).toBeVisible()
 })
 
-test('transactions: the anomaly by both its names, its circle, and what it rules out @whole', async ({ page }) => {
-  await open(page)
-  await checkFile(page, fileOf('skew.edn', skewed))
-  await expect(checkVerdict(page)).toContainText('G2-item')
-  const why = checkView(page).getByRole('complementary', { name: 'Why' })
+test('shows a transaction anomaly with its names, cycle and violated levels @whole', async ({ page }) => {
+  await openApp(page)
+  await openHistoryFile(page, textFile('skew.edn', writeSkew))
+  await expect(checkerVerdict(page)).toContainText('G2-item')
+  const why = checkerView(page).getByRole('complementary', { name: 'Why' })
   await expect(why).toContainText('write skew')
   await expect(why.getByText(/—rw [xy]→/)).toHaveCount(2)
   await expect(why).toContainText('repeatable read')
 })
 
-test('a run’s history, saved and dropped back, is judged as the run was @soak', async ({ page }) => {
+test('an exported and re-imported history gets the same verdict as the run @soak', async ({ page }) => {
   test.slow()
-  await open(page)
-  await playToTheEnd(page)
-  await unfold(page, 'Evidence', 'more promises')
-  await promiseOf(page, 'Linearizable').getByRole('button').click()
+  await openApp(page)
+  await playToEnd(page)
+  await expandSection(page, 'Evidence', 'more promises')
+  await guaranteeItem(page, 'Linearizable').getByRole('button').click()
   await expect(inspector(page)).toContainText('Nothing has been read that it could be judged by.')
-  expect(await savedAndDropped(page, 'JSON', 'e3-history.json')).toBe('Linearizable')
+  expect(await exportAndCheck(page, 'JSON', 'e3-history.json')).toBe('Linearizable')
 
-  // Cut off, S1 still answers 2, although S2 has acknowledged x = 7.
-  await toStart(page)
-  await stepUntil(page, async () => (await now(page)) >= 6500)
-  while ((await now(page)) < 7600) await step(page)
-  await choose(page, 'Ana', /^Read/)
+  // The partitioned S1 still returns 2, although S2 has acknowledged x = 7.
+  await seekToStart(page)
+  await stepUntil(page, async () => (await getPlayheadMs(page)) >= 6500)
+  while ((await getPlayheadMs(page)) < 7600) await stepForward(page)
+  await chooseNodeAction(page, 'Ana', /^Read/)
   await press(page, 'Enter')
-  await toEnd(page)
-  await expect(promiseOf(page, 'Linearizable')).toContainText('broken')
-  expect(await savedAndDropped(page, 'JSON', 'e3-history.json')).toMatch(/^Not linearizable since \d+\.\d+ s$/)
-  expect(await savedAndDropped(page, 'EDN', 'e3-history.edn')).toMatch(/^Not linearizable since line \d+$/)
+  await seekToEnd(page)
+  await expect(guaranteeItem(page, 'Linearizable')).toContainText('broken')
+  expect(await exportAndCheck(page, 'JSON', 'e3-history.json')).toMatch(/^Not linearizable since \d+\.\d+ s$/)
+  expect(await exportAndCheck(page, 'EDN', 'e3-history.edn')).toMatch(/^Not linearizable since line \d+$/)
 })
 
-/** What is said of the run's history once it was saved and dropped. */
-async function savedAndDropped(page: Page, format: string, name: string): Promise<string> {
+/** Exports the history of the run, drops the file on the page, and returns the verdict. */
+async function exportAndCheck(page: Page, format: string, name: string): Promise<string> {
   await openDrawer(page, 'Share')
-  const file = await save(page, `Save ${format}`)
+  const file = await download(page, `Save ${format}`)
   expect(file.suggestedFilename()).toBe(name)
   await page.getByRole('button', { name: 'Close Share' }).click()
-  await dropFile(page, name, (await bytesOf(file)).toString('utf8'))
-  const said = await checkVerdict(page).textContent()
+  await dropFile(page, name, (await readDownload(file)).toString('utf8'))
+  const verdict = await checkerVerdict(page).textContent()
   await press(page, 'Escape')
-  await expect(checkView(page)).toHaveCount(0)
-  return said ?? ''
+  await expect(checkerView(page)).toHaveCount(0)
+  return verdict ?? ''
 }
 
-test('what takes long is stopped: what was found stays, and more can be asked for @soak', async ({ page }) => {
-  await open(page)
-  const lines = Array.from({ length: 100 }, (_, i) => tangled(`h${i + 1}`))
-  await checkFile(page, fileOf('tangled.jsonl', lines.join('\n')))
-  await histories(page).getByRole('button', { name: 'Stop' }).click()
-  await expect(histories(page).getByRole('status')).toHaveText(/^Stopped: \d+ of 100 judged/)
-  await histories(page).getByRole('button', { name: /h100/ }).click()
-  await expect(histories(page).getByRole('button', { name: /h100/ })).toHaveAttribute('aria-current', 'true')
+test('a slow check can be stopped and keeps its partial results @soak', async ({ page }) => {
+  await openApp(page)
+  const lines = Array.from({ length: 100 }, (_, i) => hardHistory(`h${i + 1}`))
+  await openHistoryFile(page, textFile('tangled.jsonl', lines.join('\n')))
+  await historyList(page).getByRole('button', { name: 'Stop' }).click()
+  await expect(historyList(page).getByRole('status')).toHaveText(/^Stopped: \d+ of 100 judged/)
+  await historyList(page).getByRole('button', { name: /h100/ }).click()
+  await expect(historyList(page).getByRole('button', { name: /h100/ })).toHaveAttribute('aria-current', 'true')
 
   await press(page, 'Escape')
   const read = jepsen('0 :invoke :read nil', '0 :ok :read nil') + '\n'
   await dropFile(page, 'long.log', read.repeat(350_000))
   await page.getByRole('button', { name: 'Cancel' }).click()
   await expect(page.getByRole('button', { name: 'Cancel' })).toHaveCount(0)
-  await expect(checkView(page)).toHaveCount(0)
+  await expect(checkerView(page)).toHaveCount(0)
 })
 
-/** Appends and reads that overlap so much that the search for an order takes a fifth of a second. */
-function tangled(id: string): string {
+/** Returns a history of heavily overlapping appends and reads that takes about 200 ms to check. */
+function hardHistory(id: string): string {
   const [count, overlap] = [200, 18]
   let seed = 7
   const draw = (below: number) => {
@@ -302,8 +312,8 @@ function tangled(id: string): string {
     if (!isRead) text += letter
     const status = draw(3) === 0 && !isRead ? 'info' : 'ok'
     const seen = text.slice(0, Math.max(0, text.length - draw(5)))
-    const told = isRead ? { f: 'get', out: seen } : { f: 'append', v: letter, status }
-    ops.push(operation(2 * i, 2 * (i + overlap) + 1, told))
+    const fields = isRead ? { f: 'get', out: seen } : { f: 'append', v: letter, status }
+    ops.push(operation(2 * i, 2 * (i + overlap) + 1, fields))
   }
   const end = 2 * (count + overlap) + 3
   ops.push(operation(end, end + 1, { f: 'get', out: text.split('').toReversed().join('') }))
@@ -314,18 +324,18 @@ for (const [screen, options] of [
   ['a laptop', laptop],
   ['a phone', { ...phone, colorScheme: 'dark' }],
 ] as const) {
-  test(`on ${screen} nothing is beyond reach, and axe finds nothing @soak`, async ({ browser }) => {
-    const page = await machine(browser, options)
+  test(`on ${screen}, the checker view has no overflow or axe violations @soak`, async ({ browser }) => {
+    const page = await newIsolatedPage(browser, options)
     for (const file of [
-      fileOf('etcd.log', stale),
-      fileOf('two.jsonl', [history('fine', 1), history('ghost', 7)].join('\n')),
-      fileOf('skew.edn', skewed),
+      textFile('etcd.log', stale),
+      textFile('two.jsonl', [jsonHistory('fine', 1), jsonHistory('ghost', 7)].join('\n')),
+      textFile('skew.edn', writeSkew),
     ]) {
-      await open(page)
-      await checkFile(page, file)
-      await expect(checkVerdict(page)).toBeVisible()
-      expect(await checkView(page).evaluate(({ scrollWidth }) => scrollWidth - innerWidth)).toBe(0)
-      expect(await violations(page, 'dialog'), file.name).toEqual([])
+      await openApp(page)
+      await openHistoryFile(page, file)
+      await expect(checkerVerdict(page)).toBeVisible()
+      expect(await checkerView(page).evaluate(({ scrollWidth }) => scrollWidth - innerWidth)).toBe(0)
+      expect(await findAxeViolations(page, 'dialog'), file.name).toEqual([])
       await page.goto('about:blank')
     }
     await page.context().close()
@@ -333,14 +343,14 @@ for (const [screen, options] of [
 }
 
 test('a Jepsen log with failed and timed-out operations shows its stale read', async ({ page }) => {
-  await open(page)
-  await checkFile(page, fixturePath('cas-stale.log'))
-  await expect(checkVerdict(page)).toHaveText('Not linearizable since line 18')
+  await openApp(page)
+  await openHistoryFile(page, fixturePath('cas-stale.log'))
+  await expect(checkerVerdict(page)).toHaveText('Not linearizable since line 18')
 })
 
 test(`${testDataTitle('a real run of etcd')} @soak`, async ({ page }) => {
   test.skip(!hasTestData())
-  await open(page)
-  await checkFile(page, testDataPath('linearizability/raw/etcd_000.log'))
-  await expect(checkVerdict(page)).toHaveText(/^Not linearizable since line \d+$/)
+  await openApp(page)
+  await openHistoryFile(page, testDataPath('linearizability/raw/etcd_000.log'))
+  await expect(checkerVerdict(page)).toHaveText(/^Not linearizable since line \d+$/)
 })

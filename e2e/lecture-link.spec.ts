@@ -1,15 +1,24 @@
 import { expect, test } from '@playwright/test'
 import { encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
-import { onTheWeb, publish, read } from './pages/qr-reader.ts'
+import { publicOrigin, serveAtPublicOrigin, scanQrCode } from './pages/qr-reader.ts'
 import { openScenario } from './pages/library.ts'
-import { heading, machine, notice, open, phone, press, projector, ready } from './pages/page.ts'
-import { settled } from './pages/share.ts'
+import {
+  heading,
+  newIsolatedPage,
+  notice,
+  openApp,
+  phone,
+  press,
+  projector,
+  waitUntilReady,
+} from './pages/app-shell.ts'
+import { waitForAutosave } from './pages/share.ts'
 import { expectDown, node } from './pages/stage.ts'
-import { goal, question } from './pages/story.ts'
-import { nextStop, pauseButton } from './pages/time.ts'
+import { goal, question } from './pages/narration.ts'
+import { nextStop, pauseButton } from './pages/playback.ts'
 
-test.use({ ...projector, ...onTheWeb })
-test.beforeEach(({ page }) => publish(page))
+test.use({ ...projector, ...publicOrigin })
+test.beforeEach(({ page }) => serveAtPublicOrigin(page))
 
 const lecture = encodeLecture({
   lecture: 1,
@@ -23,18 +32,15 @@ const lecture = encodeLecture({
   ],
 })
 
-test('a lecture’s link opens it at its part, a reload and Back stay in it, and its code opens it on a phone @whole', async ({
-  page,
-  browser,
-}) => {
+test('a lecture link keeps its part across reload and Back, and opens by QR code @whole', async ({ page, browser }) => {
   test.slow()
-  await open(page, `#part=2%23${lecture.slice(1)}`)
+  await openApp(page, `#part=2%23${lecture.slice(1)}`)
   await expect(heading(page)).toHaveText('Safe mode isn’t')
   await page.reload()
-  await ready(page)
+  await waitUntilReady(page)
   await expect(heading(page)).toHaveText('Safe mode isn’t')
   await openScenario(page, 'The spare master')
-  await settled(page)
+  await waitForAutosave(page)
   await page.goBack()
   await expect(heading(page)).toHaveText('Safe mode isn’t')
   await expect(page).toHaveURL(/#part=2%23C/)
@@ -42,11 +48,11 @@ test('a lecture’s link opens it at its part, a reload and Back stay in it, and
   await node(page, 'S1').focus()
   await press(page, 'e')
   await page.getByRole('button', { name: 'Show the whole lecture' }).click()
-  const { text } = await read(page)
-  const student = await machine(browser, phone)
-  await publish(student)
+  const { text } = await scanQrCode(page)
+  const student = await newIsolatedPage(browser, phone)
+  await serveAtPublicOrigin(student)
   await student.goto(text.replace('#', '%23'))
-  await ready(student)
+  await waitUntilReady(student)
   await expect(student).toHaveURL(/\/#C/)
   await expect(heading(student)).not.toHaveText('Safe mode isn’t')
   await expect(notice(student)).toContainText('“Lose one write.”')
@@ -55,31 +61,31 @@ test('a lecture’s link opens it at its part, a reload and Back stay in it, and
   await student.context().close()
 })
 
-test('a lecture goes on where it stood after a reload, an act and another scenario @soak', async ({ page }) => {
+test('a lecture resumes after a reload, an edit and a visit to another scenario @soak', async ({ page }) => {
   test.slow()
-  // Its second part is an exercise, which is none of the audience's in the hall.
-  await open(page, `?theme=projector#part=2%23${lecture.slice(1)}`)
+  // Part 2 is an exercise, whose goal is hidden in presentation mode.
+  await openApp(page, `?theme=projector#part=2%23${lecture.slice(1)}`)
   await nextStop(page)
   await expect(pauseButton(page)).toBeVisible()
   await nextStop(page)
-  const asked = await question(page).innerText()
-  const expectAsked = async () => {
-    await expect(question(page)).toHaveText(asked, { useInnerText: true })
+  const questionText = await question(page).innerText()
+  const expectSameQuestion = async () => {
+    await expect(question(page)).toHaveText(questionText, { useInnerText: true })
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'projector')
     await expect(goal(page)).toHaveCount(0)
   }
   await page.reload()
-  await ready(page)
-  await expectAsked()
+  await waitUntilReady(page)
+  await expectSameQuestion()
   await press(page, 'k', '2')
   await expectDown(page, 'S2')
   await nextStop(page)
-  await expectAsked()
+  await expectSameQuestion()
   await openScenario(page, 'The spare master')
-  await settled(page)
+  await waitForAutosave(page)
   await page.reload()
-  await ready(page)
+  await waitUntilReady(page)
   await expect(heading(page)).toHaveText('The spare master')
   await page.getByRole('button', { name: 'Back to the lecture' }).click()
-  await expectAsked()
+  await expectSameQuestion()
 })

@@ -1,259 +1,249 @@
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
 import corpus from '../src/runtime/share-link/corpus.json' with { type: 'json' }
-import { host, nextBuild, type Answer, type Host } from './host.ts'
-import { checkFile, checkVerdict, openScenario } from './pages/library.ts'
-import { playMany } from './pages/batch.ts'
-import { hasVisited, machine, open, openDrawer, ready } from './pages/page.ts'
-import { bytesOf, respond, save, shared } from './pages/share.ts'
-import { promiseOf } from './pages/inspector.ts'
-import { expectDown, kill } from './pages/stage.ts'
-import { nextEvent, now, playToTheEnd, toEnd } from './pages/time.ts'
+import { startStaticHost, createUpdatedBuild, type RequestInterceptor, type StaticHost } from './static-host.ts'
+import { openHistoryFile, checkerVerdict, openScenario } from './pages/library.ts'
+import { runBatch } from './pages/batch.ts'
+import { markVisited, newIsolatedPage, openApp, openDrawer, waitUntilReady } from './pages/app-shell.ts'
+import { readDownload, clickNoticeButton, download, getShareLink } from './pages/share.ts'
+import { guaranteeItem } from './pages/inspector.ts'
+import { expectDown, killNode } from './pages/stage.ts'
+import { nextEvent, getPlayheadMs, playToEnd, seekToEnd } from './pages/playback.ts'
 
-test.beforeEach(({ context }) => hasVisited(context))
+test.beforeEach(({ context }) => markVisited(context))
 
-/** Without a network. */
-
-test.describe('as one file, from a stick', () => {
-  /** Nothing is asked of any server, and nothing is complained about. */
-  async function openFile(page: Page, path: string): Promise<readonly string[]> {
-    const complaints: string[] = []
-    page.on('console', (message) => complaints.push(message.text()))
-    page.on('pageerror', ({ message }) => complaints.push(message))
+test.describe('the single-file build', () => {
+  /** Opens a file offline. Returns a live list of console messages, errors and network requests. */
+  async function openFromDisk(page: Page, path: string): Promise<readonly string[]> {
+    const problems: string[] = []
+    page.on('console', (message) => problems.push(message.text()))
+    page.on('pageerror', ({ message }) => problems.push(message))
     page.on('request', (request) => {
-      if (!/^(file|data|blob):/.test(request.url())) complaints.push(request.url())
+      if (!/^(file|data|blob):/.test(request.url())) problems.push(request.url())
     })
     await page.context().setOffline(true)
     await page.goto(pathToFileURL(path).href)
-    await ready(page)
-    return complaints
+    await waitUntilReady(page)
+    return problems
   }
 
-  test('a page that was sent opens and plays on, a hundred runs are played, a picture is saved, a history is checked', async ({
-    page,
-    browser,
-  }) => {
+  test('a saved page plays, runs a batch, exports an image and checks a history offline', async ({ page, browser }) => {
     test.slow()
-    await open(page)
+    await openApp(page)
     await nextEvent(page)
-    const made = await shared(page)
+    const original = await getShareLink(page)
     await openDrawer(page, 'Share')
-    const sent = await save(page, 'Save as a page to send')
+    const sent = await download(page, 'Save as a page to send')
     const path = test.info().outputPath(sent.suggestedFilename())
     await sent.saveAs(path)
 
-    const other = await machine(browser)
-    const complaints = await openFile(other, path)
-    expect(await now(other)).toBe(await now(page))
-    expect((await shared(other)).checksum).toBe(made.checksum)
-    await playToTheEnd(other)
-    await expect(promiseOf(other, 'Acknowledged writes survive')).toContainText('broken')
-    await playMany(other, '100')
+    const other = await newIsolatedPage(browser)
+    const problems = await openFromDisk(other, path)
+    expect(await getPlayheadMs(other)).toBe(await getPlayheadMs(page))
+    expect((await getShareLink(other)).checksum).toBe(original.checksum)
+    await playToEnd(other)
+    await expect(guaranteeItem(other, 'Acknowledged writes survive')).toContainText('broken')
+    await runBatch(other, '100')
     await openDrawer(other, 'Share')
-    const svg = await bytesOf(await save(other, 'Save the stage as SVG'))
+    const svg = await readDownload(await download(other, 'Save the stage as SVG'))
     expect(svg.toString('utf8')).toContain('url(data:font/woff2;base64,')
-    await checkFile(other, {
+    await openHistoryFile(other, {
       name: 'a.edn',
       mimeType: 'text/plain',
       buffer: Buffer.from(
         '{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}',
       ),
     })
-    await expect(checkVerdict(other)).toHaveText('Linearizable')
-    expect(complaints).toEqual([])
+    await expect(checkerVerdict(other)).toHaveText('Linearizable')
+    expect(problems).toEqual([])
     await other.context().close()
   })
 })
 
-test.describe('a second visit, under a path', () => {
+test.describe('the service worker, under a subpath', () => {
   test.use({ serviceWorkers: 'allow' })
 
-  let there: Host
+  let host: StaticHost
   test.beforeEach(async () => {
-    there = await host()
+    host = await startStaticHost()
   })
-  test.afterEach(() => there.close())
+  test.afterEach(() => host.close())
 
   async function visit(page: Page): Promise<void> {
-    await page.goto(there.address)
-    await ready(page)
+    await page.goto(host.url)
+    await waitUntilReady(page)
     await page.evaluate(() => navigator.serviceWorker.ready)
   }
-  const entryOf = (page: Page) =>
+  const getEntryScript = (page: Page) =>
     page.evaluate(() => document.querySelector<HTMLScriptElement>('script[type="module"]:last-of-type')?.src ?? '')
-  const caches = (page: Page) => page.evaluate(async () => (await window.caches.keys()).length)
+  const countCaches = (page: Page) => page.evaluate(async () => (await window.caches.keys()).length)
 
-  const login = '<!doctype html><title>Welcome to our Wi-Fi</title><input type="password">'
+  const loginPage = '<!doctype html><title>Welcome to our Wi-Fi</title><input type="password">'
   const html = { 'content-type': 'text/html' }
-  const portal = (response: Parameters<Answer>[0]) => response.writeHead(200, html).end(login)
+  const captivePortal = (response: Parameters<RequestInterceptor>[0]) => response.writeHead(200, html).end(loginPage)
 
-  test('needs no network: another scenario, many runs, another address @soak', async ({ page, context }) => {
+  test('opens other scenarios, batch runs and other URLs offline @soak', async ({ page, context }) => {
     test.slow()
     await visit(page)
     await context.setOffline(true)
-    there.close()
+    host.close()
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
     await openScenario(page, 'Split votes')
-    await playMany(page, '100')
+    await runBatch(page, '100')
     await page.keyboard.press('Escape')
-    await page.goto(`${there.address}?theme=dark`)
-    await ready(page)
+    await page.goto(`${host.url}?theme=dark`)
+    await waitUntilReady(page)
   })
 
-  test('needs none for the workshop or a program’s link, which the first visit did not open @soak', async ({
-    page,
-    context,
-  }) => {
+  test('opens the workshop and program links offline on first use @soak', async ({ page, context }) => {
     test.slow()
     await visit(page)
     await context.setOffline(true)
-    there.close()
-    await page.goto(`${there.address}?workshop`)
+    host.close()
+    await page.goto(`${host.url}?workshop`)
     await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Shortest story', {
       timeout: 40_000,
     })
     const { link } = corpus.find(({ name }) => name.startsWith('a program that draws numbers')) ?? {}
     await page.goto('about:blank')
-    await page.goto(`${there.address}${link}`)
-    await ready(page)
-    await toEnd(page)
+    await page.goto(`${host.url}${link}`)
+    await waitUntilReady(page)
+    await seekToEnd(page)
     await expect(page.getByText(/S1 died in line 7 of the program/).first()).toBeVisible()
   })
 
-  test('an update is told, comes with a reload, and leaves the run that is open alone @whole', async ({ page }) => {
+  test('announces an update, applies it on reload and keeps the open run @whole', async ({ page }) => {
     test.slow()
     await visit(page)
-    const before = await entryOf(page)
-    expect(await caches(page)).toBe(1)
+    const before = await getEntryScript(page)
+    expect(await countCaches(page)).toBe(1)
 
-    there.serve(nextBuild())
+    host.serve(createUpdatedBuild())
     await nextEvent(page, 3)
-    await kill(page, 'S2')
-    const at = await now(page)
+    await killNode(page, 'S2')
+    const atMs = await getPlayheadMs(page)
     await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.update())
-    // All of it is loaded first.
+    // The notice appears only after the whole update has been downloaded.
     await expect(page.getByText('A newer version is ready')).toBeVisible({ timeout: 30_000 })
-    // It waits; what this page has not loaded yet still comes from its own version.
+    // The new service worker waits, so lazy chunks still come from the old version.
     expect(await page.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration())?.waiting))).toBe(
       true,
     )
-    expect(await now(page)).toBe(at)
+    expect(await getPlayheadMs(page)).toBe(atMs)
     await openDrawer(page, 'Many runs')
 
     await page.reload()
-    await ready(page)
-    expect(await entryOf(page)).not.toBe(before)
-    expect(await now(page)).toBe(at)
+    await waitUntilReady(page)
+    expect(await getEntryScript(page)).not.toBe(before)
+    expect(await getPlayheadMs(page)).toBe(atMs)
     await expectDown(page, 'S2')
     await expect
       .poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting))
       .toBeNull()
     await expect(page.getByText('A newer version is ready')).toHaveCount(0)
-    expect(await caches(page)).toBe(2)
+    expect(await countCaches(page)).toBe(2)
 
-    there.answerBy(portal)
+    host.intercept(captivePortal)
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
   })
 
-  test('whatever answers in place of the page, the one that is kept is shown @soak', async ({ page }) => {
+  test('serves the cached app during an outage or behind a captive portal @soak', async ({ page }) => {
     test.slow()
     await visit(page)
-    const answers: Readonly<Record<string, Answer>> = {
+    const interceptors: Readonly<Record<string, RequestInterceptor>> = {
       'a host that is down': (response) => response.writeHead(503, html).end('<title>Faultline</title>'),
-      'a login': portal,
+      'a login': captivePortal,
       'a login at another address here': (response, path) =>
-        path.endsWith('/login') ? portal(response) : response.writeHead(302, { location: '/login' }).end(),
+        path.endsWith('/login') ? captivePortal(response) : response.writeHead(302, { location: '/login' }).end(),
       'a login elsewhere': (response) => response.writeHead(302, { location: 'http://login.localhost:1/' }).end(),
     }
-    for (const [name, answer] of Object.entries(answers)) {
+    for (const [name, interceptor] of Object.entries(interceptors)) {
       await test.step(name, async () => {
-        there.answerBy(answer)
+        host.intercept(interceptor)
         await page.reload()
-        await ready(page)
+        await waitUntilReady(page)
       })
     }
-    there.answerBy(undefined)
-    there.serve(nextBuild())
-    const before = await entryOf(page)
+    host.intercept(undefined)
+    host.serve(createUpdatedBuild())
+    const before = await getEntryScript(page)
     await page.reload()
-    await ready(page)
-    expect(await entryOf(page)).not.toBe(before)
+    await waitUntilReady(page)
+    expect(await getEntryScript(page)).not.toBe(before)
 
-    there.answerBy(portal)
+    host.intercept(captivePortal)
     await page.reload()
-    await respond(page, 'Show what answers')
+    await clickNoticeButton(page, 'Show what answers')
     await expect(page).toHaveTitle('Welcome to our Wi-Fi')
   })
 
-  test('where the host leads on to the page, or has another one in its place, that is shown @soak', async ({
-    page,
-  }) => {
+  test('follows a redirect by the host, and shows a page that replaces the app @soak', async ({ page }) => {
     await visit(page)
-    there.serve(nextBuild())
-    const before = await entryOf(page)
-    there.answerBy((response, path, pass) =>
+    host.serve(createUpdatedBuild())
+    const before = await getEntryScript(page)
+    host.intercept((response, path, pass) =>
       path.endsWith('index.html') ? response.writeHead(301, { location: './' }).end() : pass(),
     )
-    await page.goto(`${there.address}index.html`)
-    await ready(page)
-    expect(page.url()).toBe(there.address)
-    expect(await entryOf(page)).not.toBe(before)
+    await page.goto(`${host.url}index.html`)
+    await waitUntilReady(page)
+    expect(page.url()).toBe(host.url)
+    expect(await getEntryScript(page)).not.toBe(before)
 
-    there.answerBy((response, path) =>
+    host.intercept((response, path) =>
       path.endsWith('/')
         ? response.writeHead(200, html).end('<title>Another course</title>')
         : response.writeHead(404).end(),
     )
-    await page.goto(there.address)
+    await page.goto(host.url)
     await expect(page).toHaveTitle('Another course')
   })
 
-  test('a login that answers while the page is being kept is not kept in its place @soak', async ({ page }) => {
+  test('does not cache a captive portal’s responses during installation @soak', async ({ page }) => {
     test.slow()
-    await page.goto(there.address)
-    await ready(page)
-    const asked: string[] = []
-    there.answerBy((response, path, pass) => {
-      asked.push(path)
-      return path.endsWith('sw.js') ? pass() : portal(response)
+    await page.goto(host.url)
+    await waitUntilReady(page)
+    const requested: string[] = []
+    host.intercept((response, path, pass) => {
+      requested.push(path)
+      return path.endsWith('sw.js') ? pass() : captivePortal(response)
     })
-    await expect.poll(() => asked.length, { timeout: 30_000 }).toBeGreaterThan(100)
+    await expect.poll(() => requested.length, { timeout: 30_000 }).toBeGreaterThan(100)
     await page.waitForTimeout(1000)
     const logins = await page.evaluate(async () => {
-      const kept = await Promise.all(
+      const cached = await Promise.all(
         (await window.caches.keys()).map(async (name) => {
           const cache = await window.caches.open(name)
-          const answers = await Promise.all((await cache.keys()).map((request) => cache.match(request)))
-          return Promise.all(answers.map(async (answer) => (await answer?.text()) ?? ''))
+          const responses = await Promise.all((await cache.keys()).map((request) => cache.match(request)))
+          return Promise.all(responses.map(async (response) => (await response?.text()) ?? ''))
         }),
       )
-      return kept.flat().filter((text) => text.includes('Wi-Fi')).length
+      return cached.flat().filter((text) => text.includes('Wi-Fi')).length
     })
     expect(logins).toBe(0)
-    there.answerBy(undefined)
+    host.intercept(undefined)
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
     await page.evaluate(() => navigator.serviceWorker.ready)
-    there.answerBy(portal)
+    host.intercept(captivePortal)
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
   })
 
-  test('it can be installed @soak', async ({ page }) => {
+  test('the app is installable @soak', async ({ page }) => {
     await visit(page)
     const session = await page.context().newCDPSession(page)
     const { errors } = await session.send('Page.getAppManifest')
     expect(errors).toEqual([])
     const { installabilityErrors } = await session.send('Page.getInstallabilityErrors')
-    // A window that is not to be remembered can install nothing.
+    // Test contexts are incognito, which always prevents installation.
     expect(installabilityErrors.map(({ errorId }) => errorId).filter((id) => id !== 'in-incognito')).toEqual([])
   })
 
-  test('what is embedded keeps nothing @soak', async ({ page }) => {
-    await page.goto(`${there.address}?embed=1`)
-    await ready(page)
+  test('an embed registers no service worker @soak', async ({ page }) => {
+    await page.goto(`${host.url}?embed=1`)
+    await waitUntilReady(page)
     await page.waitForTimeout(2500)
     expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0)
   })

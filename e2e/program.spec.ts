@@ -3,37 +3,37 @@ import { pathToFileURL } from 'node:url'
 import { expect, test } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
 import corpus from '../src/runtime/share-link/corpus.json' with { type: 'json' }
-import { breaking, playMany } from './pages/batch.ts'
-import { heading, open, ready } from './pages/page.ts'
+import { violationButton, runBatch } from './pages/batch.ts'
+import { heading, openApp, waitUntilReady } from './pages/app-shell.ts'
 import { inspector, openTab } from './pages/inspector.ts'
-import { toEnd } from './pages/time.ts'
+import { seekToEnd } from './pages/playback.ts'
 
-/** Scenarios that hold a program, as they come from a stranger. */
+/** Shared links that contain an untrusted program. */
 
-const linkTo = (name: string): string => corpus.find((each) => each.name.startsWith(name))?.link ?? ''
-const endless = linkTo('a program that draws numbers')
-const hasty = linkTo('a program, for version 1')
+const findCorpusLink = (name: string): string => corpus.find((entry) => entry.name.startsWith(name))?.link ?? ''
+const endlessLoopLink = findCorpusLink('a program that draws numbers')
+const buggyProgramLink = findCorpusLink('a program, for version 1')
 
-test('the lab asks for no interpreter; a stranger’s endless loop ends on its line', async ({ page }) => {
-  const asked: string[] = []
-  page.on('request', (request) => asked.push(request.url()))
-  await open(page)
-  expect(asked.filter((url) => url.endsWith('.wasm'))).toEqual([])
-  await open(page, endless)
+test('loads the interpreter lazily, and stops an endless loop at its line', async ({ page }) => {
+  const requested: string[] = []
+  page.on('request', (request) => requested.push(request.url()))
+  await openApp(page)
+  expect(requested.filter((url) => url.endsWith('.wasm'))).toEqual([])
+  await openApp(page, endlessLoopLink)
   await expect(heading(page)).toContainText('A loop without end')
   await expect(page.getByText('A stranger’s program').filter({ visible: true })).toBeVisible()
-  await toEnd(page)
+  await seekToEnd(page)
   await expect(page.getByText(/S1 died in line 7 of the program: it takes too long/).first()).toBeVisible()
 })
 
-for (const [where, address] of [
+for (const [build, url] of [
   ['served', '/'],
   ['as one file', pathToFileURL(join(root, 'dist/faultline.html')).href],
 ] as const) {
-  test(`workers play a program, ${where}: many runs, and a way to break it @soak`, async ({ page }) => {
+  test(`workers run a program for a batch and a fault search, ${build} @soak`, async ({ page }) => {
     test.slow()
-    await page.goto(address + hasty)
-    await ready(page)
+    await page.goto(url + buggyProgramLink)
+    await waitUntilReady(page)
     await page.getByRole('region', { name: 'Verdict' }).getByRole('button', { name: 'Evidence' }).click()
     await openTab(page, 'Script')
     await inspector(page).getByRole('button', { name: 'Find a way to break it' }).click()
@@ -41,9 +41,9 @@ for (const [where, address] of [
       timeout: 60_000,
     })
 
-    await page.goto(address + endless)
+    await page.goto(url + endlessLoopLink)
     await expect(heading(page)).toContainText('A loop without end')
-    await playMany(page, '100', { limitMs: 90_000 })
-    await expect(breaking(page, 'No server dies')).toBeVisible()
+    await runBatch(page, '100', { limitMs: 90_000 })
+    await expect(violationButton(page, 'No server dies')).toBeVisible()
   })
 }

@@ -1,20 +1,19 @@
 import { expect, test, type Page } from '@playwright/test'
-import { presetLink } from './catalog.ts'
-import { open, toast } from './pages/page.ts'
+import { presetLink } from './presets.ts'
+import { openApp, toast } from './pages/app-shell.ts'
 
 /**
- * How each scenario looks at its busiest moment. Pictures differ a little from one machine's fonts to another's: edges are not
- * compared, and a few pixels may differ. When the look is meant to change, look at it, then
- * `npm run e2e -- screenshots --update-snapshots`.
+ * Visual regression tests of selected scenarios. Fonts vary between machines, so anti-aliased edges and a few pixels
+ * may differ. After an intended change, review it and run `npm run e2e -- screenshots --update-snapshots`.
  */
 
-interface Shot {
+interface Screenshot {
   readonly id: string
   readonly variant?: string
   readonly atMs: number
 }
 
-const shots: readonly Shot[] = [
+const shots: readonly Screenshot[] = [
   { id: 'A6', atMs: 360_000 },
   { id: 'E1', atMs: 2352 },
   { id: 'E3', variant: 'opening', atMs: 5000 },
@@ -31,9 +30,9 @@ const screens = [
   { name: 'phone', width: 390, height: 844, colorScheme: 'dark', query: '' },
 ] as const
 
-async function openAt(page: Page, { id, variant, atMs }: Shot, query: string): Promise<void> {
-  await open(page, `${query}${await presetLink(id, atMs, variant)}`)
-  // It says that this is the run that was shared, and goes by itself later.
+async function openAt(page: Page, { id, variant, atMs }: Screenshot, query: string): Promise<void> {
+  await openApp(page, `${query}${await presetLink(id, atMs, variant)}`)
+  // Dismiss the "shared run" toast, which would otherwise disappear at an unpredictable time.
   await toast(page).getByRole('button', { name: 'Dismiss', exact: true }).click()
 }
 
@@ -44,9 +43,9 @@ for (const { name, width, height, colorScheme, query } of screens) {
     test.use({ viewport: { width, height }, colorScheme })
     for (const shot of shots) {
       const moment = `${shot.id}-${shot.variant ?? 'told'}`
-      // On each commit one of a cluster, and one of a picture that a protocol has of its own.
-      const isOften = ['E3-told-laptop', 'K3-told-phone'].includes(`${moment}-${name}`)
-      test(`${moment} looks as it did${isOften ? '' : ' @soak'}`, async ({ page }) => {
+      // Outside soak runs, compare only one cluster and one protocol overlay.
+      const isRoutine = ['E3-told-laptop', 'K3-told-phone'].includes(`${moment}-${name}`)
+      test(`${moment} matches its screenshot${isRoutine ? '' : ' @soak'}`, async ({ page }) => {
         await openAt(page, shot, query)
         await expect(page).toHaveScreenshot(`${moment}-${name}.png`, {
           animations: 'disabled',

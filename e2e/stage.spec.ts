@@ -1,101 +1,97 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { openScenario } from './pages/library.ts'
-import { open, phone, projector, tabTo, toast } from './pages/page.ts'
-import { nodeAct } from './pages/inspector.ts'
+import { openApp, phone, projector, tabTo, toast } from './pages/app-shell.ts'
+import { nodeActionButton } from './pages/inspector.ts'
 import {
-  choose,
+  chooseNodeAction,
   clickLink,
   crack,
-  cutAt,
-  disc,
+  partitionTime,
+  nodeCircle,
   drag,
-  entry,
-  finger,
-  freeze,
-  handle,
-  heal,
-  isolate,
+  menuItem,
+  createFinger,
+  pauseNode,
+  menuHandle,
+  healNode,
+  isolateNode,
   link,
-  mark,
+  messageEndMark,
   menu,
   messages,
-  middleOf,
+  getCenter,
   node,
   region,
-  spotOfLink,
-  spotOfMessage,
-  stroke,
+  getLinkCenter,
+  getMessageCenter,
+  cutStroke,
   tap,
 } from './pages/stage.ts'
-import { undoButton } from './pages/story.ts'
-import { play, step } from './pages/time.ts'
+import { undoButton } from './pages/narration.ts'
+import { play, stepForward } from './pages/playback.ts'
 
-/** Breaking things on the stage itself: by mouse, by finger and by keyboard. */
+/** Injecting faults on the stage by mouse, touch and keyboard. */
 
 const focused = (page: Page): Locator => page.locator(':focus')
 
-/** From event to event until Ana's first write is under way. */
+/** Opens the app and steps until Ana's first write is in flight. */
 async function openAtWrite(page: Page): Promise<void> {
-  await open(page)
-  for (let events = 0; events < 40 && (await messages(page).count()) === 0; events++) await step(page)
+  await openApp(page)
+  for (let events = 0; events < 40 && (await messages(page).count()) === 0; events++) await stepForward(page)
   await expect(messages(page)).toHaveCount(1)
 }
 
-test('a click on a message drops it, Undo brings it back; its menu has the rest of the grammar', async ({ page }) => {
+test('a click drops a message, Undo restores it, and its menu lists the other faults', async ({ page }) => {
   await openAtWrite(page)
-  const at = await spotOfMessage(page)
-  await page.mouse.click(at.x, at.y)
+  const center = await getMessageCenter(page)
+  await page.mouse.click(center.x, center.y)
   await expect(messages(page)).toHaveCount(0)
-  await expect(mark(page, 'dropped')).toBeVisible()
+  await expect(messageEndMark(page, 'dropped')).toBeVisible()
   await undoButton(page).click()
   await expect(messages(page)).toHaveCount(1)
-  await expect(mark(page, 'dropped')).toHaveCount(0)
+  await expect(messageEndMark(page, 'dropped')).toHaveCount(0)
 
-  await page.mouse.click(at.x, at.y, { button: 'right' })
+  await page.mouse.click(center.x, center.y, { button: 'right' })
   for (const name of ['Drop', 'Deliver now', 'Hold', 'Duplicate', 'Tamper…']) {
-    await expect(entry(page, name)).toBeVisible()
+    await expect(menuItem(page, name)).toBeVisible()
   }
-  await entry(page, 'Hold').click()
+  await menuItem(page, 'Hold').click()
   await expect(messages(page)).toHaveAttribute('data-held', 'true')
 })
 
-test('a click on a link cuts it, another heals it; a stroke cracks the ground, and the menu one way only', async ({
-  page,
-}) => {
-  await open(page)
+test('a click cuts or heals a link, a stroke partitions, and the menu cuts one way', async ({ page }) => {
+  await openApp(page)
   await clickLink(page, 'S2', 'S3')
   await expect(link(page, 'S2', 'S3')).toHaveAttribute('data-state', 'cut')
   await clickLink(page, 'S2', 'S3')
   await expect(link(page, 'S2', 'S3')).toHaveAttribute('data-state', 'whole')
 
-  const [a, b] = [await spotOfLink(page, 'S1', 'S2'), await spotOfLink(page, 'S1', 'S3')]
-  const beyond = (from: typeof a, to: typeof a) => ({
+  const [a, b] = [await getLinkCenter(page, 'S1', 'S2'), await getLinkCenter(page, 'S1', 'S3')]
+  const extend = (from: typeof a, to: typeof a) => ({
     x: to.x + (to.x - from.x) * 0.2,
     y: to.y + (to.y - from.y) * 0.2,
   })
-  const [from, to] = [beyond(b, a), beyond(a, b)]
+  const [from, to] = [extend(b, a), extend(a, b)]
   await page.mouse.move(from.x, from.y)
   await page.mouse.down()
   await page.mouse.move(to.x, to.y, { steps: 12 })
-  await expect(stroke(page)).toBeVisible()
+  await expect(cutStroke(page)).toBeVisible()
   await page.mouse.up()
   await expect(crack(page)).toBeVisible()
   await expect(link(page, 'S1', 'S2')).toHaveAttribute('data-state', 'severed')
   await expect(link(page, 'S1', 'S3')).toHaveAttribute('data-state', 'severed')
   await expect(link(page, 'S2', 'S3')).toHaveAttribute('data-state', 'whole')
-  await expect(stroke(page)).toBeHidden()
+  await expect(cutStroke(page)).toBeHidden()
 
-  const { x, y } = await spotOfLink(page, 'S2', 'S3')
+  const { x, y } = await getLinkCenter(page, 'S2', 'S3')
   await page.mouse.click(x, y, { button: 'right' })
-  await entry(page, 'Cut S3 → S2 only').click()
+  await menuItem(page, 'Cut S3 → S2 only').click()
   await expect(link(page, 'S2', 'S3')).toHaveAttribute('data-state', 'cutB')
 })
 
-test('a server that is held breaks, and the crown lies there; whoever lets go early has spared it', async ({
-  page,
-}) => {
-  await open(page)
-  await disc(page, 'S1').hover()
+test('a long press crashes a server and drops its crown, but a short press does not', async ({ page }) => {
+  await openApp(page)
+  await nodeCircle(page, 'S1').hover()
   await page.mouse.down()
   await expect(page.locator('.strain')).toBeVisible()
   await page.mouse.up()
@@ -111,106 +107,100 @@ test('a server that is held breaks, and the crown lies there; whoever lets go ea
   await expect(page.locator('.fallen')).toBeHidden()
 })
 
-test('a message that is thrown off its line is dropped @whole', async ({ page }) => {
+test('dragging a message off its link drops it @whole', async ({ page }) => {
   await openAtWrite(page)
-  const at = await spotOfMessage(page)
-  await drag(page, at, { x: at.x + 120, y: at.y - 60 })
+  const center = await getMessageCenter(page)
+  await drag(page, center, { x: center.x + 120, y: center.y - 60 })
   await expect(messages(page)).toHaveCount(0)
   await expect(link(page, 'S1', 'S2')).toHaveAttribute('data-state', 'whole')
   await page.keyboard.press('u')
   await expect(messages(page)).toHaveCount(1)
 })
 
-test('with Cut in the hand a click on a region’s name cuts it off from all others; by key its menu heals it @whole', async ({
-  page,
-}) => {
-  await open(page)
+test('the Cut tool isolates a region, and the region’s menu reconnects it @whole', async ({ page }) => {
+  await openApp(page)
   await openScenario(page, 'Forty-three seconds')
   await page.keyboard.press('c')
   await region(page, 'West').click()
   await expect(link(page, 'S1', 'S2')).toHaveAttribute('data-state', 'severed')
   await expect(link(page, 'S2', 'S3')).toHaveAttribute('data-state', 'whole')
   await region(page, 'East').press('Enter')
-  await entry(page, 'Reconnect this region').press('Enter')
+  await menuItem(page, 'Reconnect this region').press('Enter')
   await expect(link(page, 'S1', 'S2')).toHaveAttribute('data-state', 'whole')
 })
 
-test('a click selects a node; its ⋯ and the right button open one menu, which isolates, heals and crashes it @whole', async ({
-  page,
-}) => {
-  await open(page)
-  await disc(page, 'S2').click()
+test('a node’s menu opens by ⋯ or right click, and isolates, heals and crashes it @whole', async ({ page }) => {
+  await openApp(page)
+  await nodeCircle(page, 'S2').click()
   await expect(node(page, 'S2')).toHaveAttribute('data-selected', 'true')
-  await expect(handle(page)).toHaveAttribute('aria-label', 'Menu of S2')
-  const { x, y } = await middleOf(handle(page).locator('.disc'))
+  await expect(menuHandle(page)).toHaveAttribute('aria-label', 'Menu of S2')
+  const { x, y } = await getCenter(menuHandle(page).locator('.disc'))
   await page.mouse.click(x, y)
   await expect(menu(page)).toContainText('Isolate from everyone')
-  const entries = await entry(page, /./).allTextContents()
+  const entries = await menuItem(page, /./).allTextContents()
   await page.keyboard.press('Escape')
-  await disc(page, 'S2').click({ button: 'right' })
-  await expect(entry(page, /./)).toHaveText(entries)
+  await nodeCircle(page, 'S2').click({ button: 'right' })
+  await expect(menuItem(page, /./)).toHaveText(entries)
   await page.keyboard.press('Escape')
 
   await expect(crack(page)).toBeHidden()
-  const placesOf = () => Promise.all(['S1', 'S2', 'S3', 'Ana'].map((name) => middleOf(disc(page, name))))
-  const before = await placesOf()
-  await isolate(page, 'S2')
+  const getPositions = () => Promise.all(['S1', 'S2', 'S3', 'Ana'].map((name) => getCenter(nodeCircle(page, name))))
+  const before = await getPositions()
+  await isolateNode(page, 'S2')
   await expect(crack(page)).toBeVisible()
-  await expect(cutAt(page)).toContainText('cut at')
-  expect(await placesOf()).toEqual(before)
-  // Ana is on neither side, and still to be seen: nothing is drawn over her.
-  const hidesHer = await node(page, 'Ana').evaluate((element) =>
+  await expect(partitionTime(page)).toContainText('cut at')
+  expect(await getPositions()).toEqual(before)
+  // Ana is on neither side of the partition, so no tint may cover her.
+  const isCovered = await node(page, 'Ana').evaluate((element) =>
     [...(element.closest('.stage')?.querySelectorAll('.tint') ?? [])].some(
       (tint) => element.compareDocumentPosition(tint) & Node.DOCUMENT_POSITION_FOLLOWING,
     ),
   )
-  expect(hidesHer).toBe(false)
-  await heal(page, 'S2')
+  expect(isCovered).toBe(false)
+  await healNode(page, 'S2')
   await expect(crack(page)).toBeHidden()
-  // People know servers by their names, whatever a run knows them by.
-  await choose(page, 'S1', /^Name the standbys/)
+  // The UI shows server names, not ids.
+  await chooseNodeAction(page, 'S1', /^Name the standbys/)
   await page.getByRole('group', { name: 'Sync waits for' }).getByRole('checkbox', { name: 'S3' }).uncheck()
   await page.getByRole('button', { name: 'Name the standbys for sync' }).click()
   await expect(toast(page)).toContainText('S1: let sync wait for S2')
-  await freeze(page, 'Ana')
+  await pauseNode(page, 'Ana')
   await expect(node(page, 'Ana')).toHaveAttribute('data-up', 'paused')
-  await choose(page, 'S2', /^Crash/)
+  await chooseNodeAction(page, 'S2', /^Crash/)
   await expect(node(page, 'S2')).toHaveAttribute('data-up', 'down')
   await expect(node(page, 'S2')).toContainText('down')
 })
 
-test.describe('with a finger', () => {
+test.describe('by touch', () => {
   test.use(phone)
 
-  test('a long press opens the menu of a message, a tap drops it; a tap on a node opens its menu', async ({ page }) => {
+  test('a long press opens a message’s menu, a tap drops it, and a tap selects a node', async ({ page }) => {
     await openAtWrite(page)
-    const { down, lift } = await finger(page)
-    await down(await spotOfMessage(page))
-    await expect(entry(page, 'Deliver now')).toBeVisible()
+    const { down, lift } = await createFinger(page)
+    await down(await getMessageCenter(page))
+    await expect(menuItem(page, 'Deliver now')).toBeVisible()
     await lift()
     await expect(messages(page)).toHaveCount(1)
     await page.keyboard.press('Escape')
     await expect(menu(page)).toBeHidden()
 
-    for (const target of [messages(page).locator('.hit'), handle(page).locator('.hit')]) {
-      const least = await target.evaluate((element: SVGGraphicsElement) => {
+    for (const target of [messages(page).locator('.hit'), menuHandle(page).locator('.hit')]) {
+      const minSize = await target.evaluate((element: SVGGraphicsElement) => {
         const { width, height } = element.getBBox()
         return Math.min(width, height)
       })
-      expect(least).toBeGreaterThanOrEqual(44)
+      expect(minSize).toBeGreaterThanOrEqual(44)
     }
     await expect(link(page, 'S2', 'S3').locator('.hit')).toHaveCSS('stroke-width', '44px')
 
     await tap(page, messages(page).locator('.body'))
     await expect(messages(page)).toHaveCount(0)
-    await tap(page, disc(page, 'S3'))
-    await expect(nodeAct(page, /^Crash/)).toBeVisible()
+    await tap(page, nodeCircle(page, 'S3'))
+    await expect(nodeActionButton(page, /^Crash/)).toBeVisible()
   })
 })
 
-test('Tab goes from nodes to messages to links and out; arrows go through each, Enter has a menu, Delete breaks', async ({
-  page,
-}) => {
+test('Tab, arrows, Enter and Delete navigate and act on nodes, messages and links', async ({ page }) => {
   await openAtWrite(page)
   await tabTo(page, /^S1,/)
   await expect(focused(page).locator('.focus')).toBeVisible()
@@ -234,46 +224,46 @@ test('Tab goes from nodes to messages to links and out; arrows go through each, 
   await page.keyboard.press('Shift+Tab')
   await expect(focused(page)).toHaveClass(/packet/)
 
-  const anas = /from Ana to S1, in flight/
-  for (let i = 0; i < 9 && !anas.test((await focused(page).getAttribute('aria-label')) ?? ''); i++) {
+  const anaMessage = /from Ana to S1, in flight/
+  for (let i = 0; i < 9 && !anaMessage.test((await focused(page).getAttribute('aria-label')) ?? ''); i++) {
     await page.keyboard.press('ArrowDown')
   }
-  await expect(focused(page)).toHaveAttribute('aria-label', anas)
+  await expect(focused(page)).toHaveAttribute('aria-label', anaMessage)
   await page.keyboard.press('Delete')
-  await expect(mark(page, 'dropped')).toBeVisible()
+  await expect(messageEndMark(page, 'dropped')).toBeVisible()
   await page.keyboard.press('Control+z')
 
-  // Where a message has arrived, the focus is with its receiver.
-  await messages(page).and(page.getByLabel(anas)).focus()
-  for (let i = 0; i < 20 && (await page.locator('.stage .packet:focus').count()) > 0; i++) await step(page)
+  // When a focused message arrives, the focus moves to its receiver.
+  await messages(page).and(page.getByLabel(anaMessage)).focus()
+  for (let i = 0; i < 20 && (await page.locator('.stage .packet:focus').count()) > 0; i++) await stepForward(page)
   await expect(focused(page)).toHaveAttribute('aria-label', /^S1,/)
   await tabTo(page, /^Link/)
   await page.keyboard.press('Tab')
   await expect(page.locator('.stage :focus')).toHaveCount(0)
 })
 
-test('with less motion, numbered messages stand half way instead of flying @whole', async ({ page }) => {
+test('with reduced motion, numbered messages do not animate @whole', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openAtWrite(page)
   const message = messages(page)
   await expect(message.locator('.number')).toBeVisible()
-  // It stands half way until most of its time is over, and then before its receiver: two places, nothing between.
-  const places = new Set<string | null>()
+  // The message has only two positions: halfway, and later next to its receiver.
+  const positions = new Set<string | null>()
   await play(page)
-  for (let look = 0; look < 20 && (await message.count()) === 1; look++) {
-    places.add(await message.getAttribute('transform', { timeout: 500 }).catch(() => null))
+  for (let sample = 0; sample < 20 && (await message.count()) === 1; sample++) {
+    positions.add(await message.getAttribute('transform', { timeout: 500 }).catch(() => null))
   }
-  places.delete(null)
-  expect(places.size).toBeGreaterThan(0)
-  expect(places.size).toBeLessThanOrEqual(2)
+  positions.delete(null)
+  expect(positions.size).toBeGreaterThan(0)
+  expect(positions.size).toBeLessThanOrEqual(2)
 })
 
 test.describe('on a projector', () => {
   test.use(projector)
 
-  test('no text of the stage is under 20 px, and no name under 28 @soak', async ({ page }) => {
+  test('stage text is at least 20 px, and server names at least 28 px @soak', async ({ page }) => {
     await page.goto('about:blank')
-    await open(page, '?theme=projector')
+    await openApp(page, '?theme=projector')
     const sizes = await page.locator('.stage text:visible').evaluateAll((texts) =>
       texts.map((text) => ({
         text: text.textContent,

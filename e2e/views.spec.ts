@@ -1,151 +1,157 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { scenario as outages } from '../src/content/scenarios/a6-availability-mttf-and-mttr.ts'
 import { scenario as shards } from '../src/content/scenarios/k3-consistent-hashing.ts'
-import { linkOf, raft } from './clusters.ts'
-import { violations } from './pages/measure.ts'
-import { laptop, machine, open, phone, press, voice } from './pages/page.ts'
-import { bytesOf, save } from './pages/share.ts'
+import { buildScenarioLink, createRaftScenario } from './benchmark-scenarios.ts'
+import { findAxeViolations } from './pages/layout-checks.ts'
+import { laptop, newIsolatedPage, openApp, phone, press, liveRegion } from './pages/app-shell.ts'
+import { readDownload, download } from './pages/share.ts'
 import {
-  call,
+  historyCall,
   charts,
   diagram,
-  dot,
-  happening,
+  latencyDot,
+  diagramEvent,
   history,
   inspector,
-  lane,
-  logs,
-  promiseOf,
-  rollback,
-  store,
-  unfold,
+  chartLane,
+  logGrid,
+  guaranteeItem,
+  rollbackGrid,
+  storeGrid,
+  expandSection,
   writeButton,
 } from './pages/inspector.ts'
-import { beside, disc, drag, handle, kill, middleOf, node } from './pages/stage.ts'
-import { question, whatNext } from './pages/story.ts'
-import { clock, lastStop, nextStop, now, playToTheEnd, stepUntil, toEnd, toStart, tryTheFix } from './pages/time.ts'
+import { stageOverlay, nodeCircle, drag, menuHandle, killNode, getCenter, node } from './pages/stage.ts'
+import { question, nextStepsPanel } from './pages/narration.ts'
+import {
+  scrubber,
+  previousStop,
+  nextStop,
+  getPlayheadMs,
+  playToEnd,
+  stepUntil,
+  seekToEnd,
+  seekToStart,
+  applyFix,
+} from './pages/playback.ts'
 
-/** The same run, seen in several ways: what is chosen in one of them is chosen in all, and a click goes to that moment. */
+/** Linked views of one run: the selection is shared by all views, and a click seeks to its moment. */
 
 test.use(laptop)
 
-/** E3 at its end: Ana's x = 2 was acknowledged, and is lost. */
-async function openBroken(page: Page): Promise<void> {
-  await open(page)
-  await playToTheEnd(page)
+/** Opens E3 at its end, where Ana's acknowledged write x = 2 has been lost. */
+async function openAtEnd(page: Page): Promise<void> {
+  await openApp(page)
+  await playToEnd(page)
 }
 
-/** A drag on the ground of a strip takes the playhead along. */
-async function dragAlong(page: Page, strip: Locator, from: number, to: number): Promise<void> {
-  const box = await lane(strip).boundingBox()
-  if (!box) throw new Error('the strip is not open')
-  const at = (share: number) => ({ x: box.x + box.width * share, y: box.y + box.height - 10 })
-  await drag(page, at(from), at(to))
+/** Drags the playhead along the background of a view. `from` and `to` are fractions of its width. */
+async function dragAlong(page: Page, view: Locator, from: number, to: number): Promise<void> {
+  const box = await chartLane(view).boundingBox()
+  if (!box) throw new Error('The view is not open')
+  const pointAt = (fraction: number) => ({ x: box.x + box.width * fraction, y: box.y + box.height - 10 })
+  await drag(page, pointAt(from), pointAt(to))
 }
 
-async function expectZoom(page: Page, strip: Locator): Promise<void> {
-  const width = () => lane(strip).evaluate((element) => element.clientWidth)
+async function expectZoom(page: Page, view: Locator): Promise<void> {
+  const width = () => chartLane(view).evaluate((element) => element.clientWidth)
   const before = await width()
-  await lane(strip).hover()
+  await chartLane(view).hover()
   await page.mouse.wheel(0, -300)
   await expect.poll(width).toBeGreaterThan(before * 2)
 }
 
 const lostWrite = /^3\.90 s: Ana sends write x = 2 to S1/
 
-test('promises: at stake, then kept so far or broken; each says why and leads to what shows it', async ({ page }) => {
-  await open(page)
+test('guarantees show their status, explain a violation and link to the evidence', async ({ page }) => {
+  await openApp(page)
   await expect(inspector(page)).toContainText('at stake')
   await nextStop(page)
   await expect(question(page)).toBeVisible()
-  // Nothing that answers the question is told.
+  // The inspector must not reveal the answer.
   await expect(inspector(page)).toContainText('at stake')
   await expect(inspector(page)).not.toContainText('at risk')
-  await lastStop(page)
+  await previousStop(page)
 
-  await playToTheEnd(page)
-  const lost = promiseOf(page, 'Acknowledged writes survive')
+  await playToEnd(page)
+  const lost = guaranteeItem(page, 'Acknowledged writes survive')
   await expect(lost).toContainText('broken at 9.30 s')
-  await expect(voice(page)).toContainText('Broken: Acknowledged writes survive. Ana')
-  await toStart(page)
-  await expect(voice(page)).toContainText('Not broken yet: Acknowledged writes survive')
-  await toEnd(page)
+  await expect(liveRegion(page)).toContainText('Broken: Acknowledged writes survive. Ana')
+  await seekToStart(page)
+  await expect(liveRegion(page)).toContainText('Not broken yet: Acknowledged writes survive')
+  await seekToEnd(page)
   await lost.getByRole('button').first().click()
-  expect(await now(page)).toBe(9300)
+  expect(await getPlayheadMs(page)).toBe(9300)
   await expect(writeButton(page, 'x = 2')).toHaveAttribute('aria-pressed', 'true')
-  await toEnd(page)
+  await seekToEnd(page)
   await expect(lost).toContainText('its last live copy went when S1 let go of it')
   await lost.getByRole('button', { name: 'Ana: x = 2' }).click()
-  expect(await now(page)).toBe(4300)
+  expect(await getPlayheadMs(page)).toBe(4300)
 })
 
-test('the history: by mouse a click goes there, by keyboard one stop of Tab and arrows from call to call @whole', async ({
-  page,
-}) => {
-  await openBroken(page)
+test('the history view supports arrow keys and seeks to the chosen call @whole', async ({ page }) => {
+  await openAtEnd(page)
   await press(page, 'h')
   await expect(history(page).getByRole('listitem')).toHaveText(['S1 cut off, 3.05 s to 8.55 s'])
-  await call(page, /^Ana: write x = 1/).focus()
+  await historyCall(page, /^Ana: write x = 1/).focus()
   await press(page, 'ArrowRight')
-  await expect(call(page, /^Ana: write x = 2/)).toBeFocused()
+  await expect(historyCall(page, /^Ana: write x = 2/)).toBeFocused()
   await press(page, 'ArrowDown')
-  await expect(call(page, /^Ben: write x = 7/)).toBeFocused()
-  expect(await now(page)).toBe(12_000)
+  await expect(historyCall(page, /^Ben: write x = 7/)).toBeFocused()
+  expect(await getPlayheadMs(page)).toBe(12_000)
   await press(page, 'Enter')
-  expect(await now(page)).toBe(6900)
+  expect(await getPlayheadMs(page)).toBe(6900)
   await press(page, 'Tab')
   await expect(page.getByRole('button', { name: 'Zoom in' })).toBeFocused()
 
-  await call(page, /^Ana: write x = 2, 3.90 s to 4.30 s, acknowledged, .*a promise about it is broken/).click()
-  expect(await now(page)).toBe(4300)
+  await historyCall(page, /^Ana: write x = 2, 3.90 s to 4.30 s, acknowledged, .*a promise about it is broken/).click()
+  expect(await getPlayheadMs(page)).toBe(4300)
   await expect(writeButton(page, 'x = 2')).toHaveAttribute('aria-pressed', 'true')
-  // What was seen once stays on it, though the playhead is before it.
-  await expect(call(page, /^Ben: write x = 7/)).toBeVisible()
+  // Calls that were already shown stay visible after seeking back.
+  await expect(historyCall(page, /^Ben: write x = 7/)).toBeVisible()
 })
 
-test('the space-time diagram: what led to the lost write and what it led to, by keyboard and by mouse; saved, too', async ({
-  page,
-}) => {
-  await openBroken(page)
+test('the space-time diagram shows the causes and effects of an event, and exports', async ({ page }) => {
+  await openAtEnd(page)
   await press(page, 't')
-  await happening(page, lostWrite).focus()
+  await diagramEvent(page, lostWrite).focus()
   await press(page, 'Enter')
-  expect(await now(page)).toBe(3900)
-  await expect(happening(page, lostWrite)).toHaveAttribute('aria-pressed', 'true')
-  await expect(happening(page, /Ana is told that x = 1 is done.*led to the selected event/)).toBeAttached()
-  await expect(happening(page, /S1 receives write x = 2 from Ana.*follows from the selected event/)).toBeAttached()
-  await expect(happening(page, /S2 did not hear .*concurrent with the selected event/)).toBeAttached()
+  expect(await getPlayheadMs(page)).toBe(3900)
+  await expect(diagramEvent(page, lostWrite)).toHaveAttribute('aria-pressed', 'true')
+  await expect(diagramEvent(page, /Ana is told that x = 1 is done.*led to the selected event/)).toBeAttached()
+  await expect(diagramEvent(page, /S1 receives write x = 2 from Ana.*follows from the selected event/)).toBeAttached()
+  await expect(diagramEvent(page, /S2 did not hear .*concurrent with the selected event/)).toBeAttached()
   await expect(page.getByText(/Concurrent with S2’s election, Ben’s x = 7/)).toBeVisible()
-  // The stage follows: the same message is selected there.
-  await expect(handle(page)).toHaveAttribute('aria-label', /^Menu of write x = 2/)
+  // The stage selects the same message.
+  await expect(menuHandle(page)).toHaveAttribute('aria-label', /^Menu of write x = 2/)
 
   await press(page, 'ArrowRight')
-  await expect(happening(page, /^4\.30 s: S1|^4\.30 s: Ana receives ok from S1/)).toBeFocused()
+  await expect(diagramEvent(page, /^4\.30 s: S1|^4\.30 s: Ana receives ok from S1/)).toBeFocused()
   await press(page, 'ArrowUp')
   await expect(diagram(page).getByRole('list', { name: /^S3\b/ }).locator(':focus')).toHaveCount(1)
   await press(page, 'Escape')
   await expect(diagram(page).locator('[data-stop][aria-pressed="true"]')).toHaveCount(0)
 
   const [from, to] = [
-    await middleOf(happening(page, lostWrite)),
-    await middleOf(happening(page, /S1 receives write x = 2 from Ana/)),
+    await getCenter(diagramEvent(page, lostWrite)),
+    await getCenter(diagramEvent(page, /S1 receives write x = 2 from Ana/)),
   ]
   await page.mouse.click((from.x + to.x) / 2, (from.y + to.y) / 2)
-  await expect(happening(page, lostWrite)).toHaveAttribute('aria-pressed', 'true')
+  await expect(diagramEvent(page, lostWrite)).toHaveAttribute('aria-pressed', 'true')
   await dragAlong(page, diagram(page), 0.2, 0.5)
-  expect(Math.abs((await now(page)) - 6000)).toBeLessThan(100)
+  expect(Math.abs((await getPlayheadMs(page)) - 6000)).toBeLessThan(100)
   await expectZoom(page, diagram(page))
 
-  const svg = await save(page, 'Save as SVG')
+  const svg = await download(page, 'Save as SVG')
   expect(svg.suggestedFilename()).toBe('E3-space-time.svg')
-  expect((await bytesOf(svg)).toString('utf8')).toContain('x = 2 acknowledged')
+  expect((await readDownload(svg)).toString('utf8')).toContain('x = 2 acknowledged')
 })
 
-test('with less motion the space-time diagram keeps its colours @soak', async ({ page }) => {
+test('the space-time diagram keeps its colors with reduced motion @soak', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  await openBroken(page)
+  await openAtEnd(page)
   await press(page, 't')
-  const inked = () =>
+  const darkFraction = () =>
     page
       .locator('.spacetime-lane canvas')
       .first()
@@ -158,26 +164,24 @@ test('with less motion the space-time diagram keeps its colours @soak', async ({
         }
         return dark / (pixels.length / 4)
       })
-  await expect.poll(inked).toBeGreaterThan(0)
-  expect(await inked()).toBeLessThan(0.2)
+  await expect.poll(darkFraction).toBeGreaterThan(0)
+  expect(await darkFraction()).toBeLessThan(0.2)
 })
 
-test('charts: a drag goes along, a dot selects its operation here and elsewhere, and a table has the sums @whole', async ({
-  page,
-}) => {
-  await openBroken(page)
+test('charts seek on drag, select an operation on click and have a table view @whole', async ({ page }) => {
+  await openAtEnd(page)
   await press(page, 'g')
   await expect(charts(page).getByRole('list', { name: 'Faults' })).toContainText('S1 cut off')
   await expect(charts(page).getByRole('list', { name: 'At the playhead' })).toContainText('/s')
   await dragAlong(page, charts(page), 0.5, 0.25)
-  expect(Math.abs((await now(page)) - 3000)).toBeLessThan(100)
-  const { x, y } = await middleOf(dot(page, /^Ana: x = 2,/))
+  expect(Math.abs((await getPlayheadMs(page)) - 3000)).toBeLessThan(100)
+  const { x, y } = await getCenter(latencyDot(page, /^Ana: x = 2,/))
   await page.mouse.click(x, y)
-  expect(await now(page)).toBe(4300)
-  await expect(dot(page, /^Ana: x = 2,/)).toHaveAttribute('aria-pressed', 'true')
+  expect(await getPlayheadMs(page)).toBe(4300)
+  await expect(latencyDot(page, /^Ana: x = 2,/)).toHaveAttribute('aria-pressed', 'true')
   await expect(writeButton(page, 'x = 2')).toHaveAttribute('aria-pressed', 'true')
   await writeButton(page, 'x = 1').click()
-  await expect(dot(page, /./).first()).toHaveAttribute('aria-pressed', 'true')
+  await expect(latencyDot(page, /./).first()).toHaveAttribute('aria-pressed', 'true')
 
   const row = (name: string) =>
     page.getByRole('table', { name: 'Charts as a table' }).getByRole('row', { name: new RegExp(`^${name}`) })
@@ -187,36 +191,34 @@ test('charts: a drag goes along, a dot selects its operation here and elsewhere,
   await expectZoom(page, charts(page))
 })
 
-test('the statechart: S1 leads, until it hears of the new primary; one that is down is told so', async ({ page }) => {
-  const picture = inspector(page).getByRole('img', { name: /^Statechart of/ })
-  const present = picture.locator('[data-innermost="true"]')
-  const told = (words: string | RegExp) => inspector(page).getByText(words)
-  await open(page)
-  await disc(page, 'S1').click()
-  await expect(told(/^S1 has been in primary since 0\.00 s, by start\.$/)).toBeVisible()
-  await expect(present).toContainText('primary')
+test('the statechart shows the current state, the last transition and a crashed node', async ({ page }) => {
+  const statechart = inspector(page).getByRole('img', { name: /^Statechart of/ })
+  const currentState = statechart.locator('[data-innermost="true"]')
+  const inspectorText = (text: string | RegExp) => inspector(page).getByText(text)
+  await openApp(page)
+  await nodeCircle(page, 'S1').click()
+  await expect(inspectorText(/^S1 has been in primary since 0\.00 s, by start\.$/)).toBeVisible()
+  await expect(currentState).toContainText('primary')
   await expect(inspector(page).getByRole('list', { name: 'Running timers' })).toContainText(/heartbeat\s*\d+ ms/)
-  await stepUntil(page, () => present.filter({ hasText: 'backup' }).isVisible())
-  await expect(told(/^S1 has been in backup since 8\.90 s, by heartbeat from S2\.$/)).toBeVisible()
-  await expect(picture.locator('.statechart-along[data-taken="true"]')).toHaveText(['heartbeat'])
-  await told('All states and transitions').click()
-  await expect(told('heartbeat [is later]: to backup (just taken)')).toBeVisible()
+  await stepUntil(page, () => currentState.filter({ hasText: 'backup' }).isVisible())
+  await expect(inspectorText(/^S1 has been in backup since 8\.90 s, by heartbeat from S2\.$/)).toBeVisible()
+  await expect(statechart.locator('.statechart-along[data-taken="true"]')).toHaveText(['heartbeat'])
+  await inspectorText('All states and transitions').click()
+  await expect(inspectorText('heartbeat [has higher epoch]: to backup (just taken)')).toBeVisible()
 
   await inspector(page).getByRole('button', { name: 'Ana' }).click()
-  await expect(picture.locator('.statechart-name')).toHaveText(['idle', 'waiting'])
+  await expect(statechart.locator('.statechart-name')).toHaveText(['idle', 'waiting'])
   await inspector(page).getByRole('button', { name: 'S2', exact: true }).click()
-  await kill(page, 'S2')
-  await expect(told('S2 is down. Started again, it begins in booting.')).toBeVisible()
-  await expect(present).toContainText('when started')
+  await killNode(page, 'S2')
+  await expect(inspectorText('S2 is down. Started again, it begins in booting.')).toBeVisible()
+  await expect(currentState).toContainText('when started')
 })
 
-test('logs and stores side by side: the lost write is marked, selected everywhere, and walked to by arrows @whole', async ({
-  page,
-}) => {
-  await openBroken(page)
-  await unfold(page, 'Evidence', 'Entry by entry')
+test('log and store tables mark the lost write and share the selection @whole', async ({ page }) => {
+  await openAtEnd(page)
+  await expandSection(page, 'Evidence', 'Entry by entry')
   const cell = (grid: Locator, name: RegExp) => grid.getByRole('gridcell', { name })
-  const lost = cell(rollback(page), /^x = 2, .*rolled back.* It was acknowledged, and is lost\.$/)
+  const lost = cell(rollbackGrid(page), /^x = 2, .*rolled back.* It was acknowledged, and is lost\.$/)
   await expect(lost).toHaveText('x = 2')
   await lost.click()
   await expect(lost).toHaveAttribute('aria-selected', 'true')
@@ -224,51 +226,49 @@ test('logs and stores side by side: the lost write is marked, selected everywher
   await expect(page.locator('.stage .cell[data-selected="true"]:visible')).toHaveText(['x = 2'])
   await writeButton(page, 'x = 7').click()
   await expect(lost).toHaveAttribute('aria-selected', 'false')
-  await expect(logs(page).locator('td[aria-selected=true]')).toHaveText(['x = 7', 'x = 7', 'x = 7'])
-  await expect(store(page).locator('td[aria-selected=true]')).toHaveText(['7', '7', '7'])
+  await expect(logGrid(page).locator('td[aria-selected=true]')).toHaveText(['x = 7', 'x = 7', 'x = 7'])
+  await expect(storeGrid(page).locator('td[aria-selected=true]')).toHaveText(['7', '7', '7'])
 
-  await whatNext(page).getByRole('button', { name: 'Back to the timeline' }).click()
-  const at = await now(page)
-  await expect(rollback(page).locator('[tabindex="0"]')).toHaveCount(1)
+  await nextStepsPanel(page).getByRole('button', { name: 'Back to the timeline' }).click()
+  const atMs = await getPlayheadMs(page)
+  await expect(rollbackGrid(page).locator('[tabindex="0"]')).toHaveCount(1)
   await lost.focus()
   await press(page, 'ArrowDown', 'Home', 'Enter')
-  expect(await now(page)).toBe(at)
+  expect(await getPlayheadMs(page)).toBe(atMs)
   await press(page, 'Tab')
-  await expect(store(page).locator(':focus')).toHaveRole('rowheader')
+  await expect(storeGrid(page).locator(':focus')).toHaveRole('rowheader')
 
-  await unfold(page, 'Inside a node', 'Every node, in words')
+  await expandSection(page, 'Inside a node', 'Every node, in words')
   await expect(
     inspector(page).getByRole('list', { name: 'Every node, in words' }).getByRole('listitem').nth(1),
   ).toHaveText(/^S2, primary.*Log: x = 1, confirmed; x = 7, confirmed/)
 })
 
-test('what lies on no node stands beside them and follows the playhead; an outage lasts days @whole', async ({
-  page,
-}) => {
-  await open(page, linkOf(shards, 320))
-  await expect(beside(page, '742 of 1,000 keys have moved')).toBeVisible()
-  await expect(beside(page, /^Keys: 258 stay, .*; 242 go to S4, .*; 500 hop between/)).toBeVisible()
+test('overlays follow the playhead, and long runs show the time in days @whole', async ({ page }) => {
+  await openApp(page, buildScenarioLink(shards, 320))
+  await expect(stageOverlay(page, '742 of 1,000 keys have moved')).toBeVisible()
+  await expect(stageOverlay(page, /^Keys: 258 stay, .*; 242 go to S4, .*; 500 hop between/)).toBeVisible()
   await expect(node(page, 'Keeper')).toBeVisible()
-  await toStart(page)
-  await expect(beside(page, '1,000 keys on 3 shards')).toBeVisible()
+  await seekToStart(page)
+  await expect(stageOverlay(page, '1,000 keys on 3 shards')).toBeVisible()
 
   await page.goto('about:blank')
-  await open(page, linkOf(outages, outages.endMs))
-  await whatNext(page).getByRole('button', { name: 'Back to the timeline' }).click()
-  await expect(clock(page)).toHaveAttribute('aria-valuetext', /^day /)
-  await expect(beside(page, '16.8 h down, for each service: 5 outages of 336 h, in 100 services')).toBeVisible()
-  await expect(beside(page, /^99\.99 %: broken.*of 52.6 min/)).toBeVisible()
+  await openApp(page, buildScenarioLink(outages, outages.endMs))
+  await nextStepsPanel(page).getByRole('button', { name: 'Back to the timeline' }).click()
+  await expect(scrubber(page)).toHaveAttribute('aria-valuetext', /^day /)
+  await expect(stageOverlay(page, '16.8 h down, for each service: 5 outages of 336 h, in 100 services')).toBeVisible()
+  await expect(stageOverlay(page, /^99\.99 %: broken.*of 52.6 min/)).toBeVisible()
 })
 
-test('of two runs each side has its own @soak', async ({ page }) => {
-  await open(page, linkOf(shards, 320))
-  await tryTheFix(page)
-  await expect(beside(page, '1,000 keys on 3 shards')).toHaveCount(2)
+test('each side of a comparison has its own overlay @soak', async ({ page }) => {
+  await openApp(page, buildScenarioLink(shards, 320))
+  await applyFix(page)
+  await expect(stageOverlay(page, '1,000 keys on 3 shards')).toHaveCount(2)
   await expect(node(page, 'Keeper')).toHaveCount(2)
 })
 
 test.describe('fifty nodes', () => {
-  const gossiping = raft({
+  const gossiping = createRaftScenario({
     nodes: 50,
     clients: 2,
     endMs: 4000,
@@ -279,34 +279,32 @@ test.describe('fifty nodes', () => {
       { atMs: 300, do: 'crash', node: 'n9' },
     ],
   })
-  const told = (page: Page, words: string): Locator =>
-    page.locator('.stage .node-words[data-detailed="true"] text:visible', { hasText: words })
+  const nodeLabel = (page: Page, text: string): Locator =>
+    page.locator('.stage .node-words[data-detailed="true"] text:visible', { hasText: text })
 
-  test('the leader and the one that is down say what they are, the others when they are asked @whole', async ({
-    page,
-  }) => {
-    await open(page, linkOf(gossiping, 340))
-    await expect(told(page, 'leader')).toBeVisible()
-    await expect(told(page, 'down')).toBeVisible()
-    await expect(told(page, 'follower')).toHaveCount(0)
-    const { x, y } = await middleOf(disc(page, 'S20'))
+  test('labels the leader and crashed nodes, and others on hover or focus @whole', async ({ page }) => {
+    await openApp(page, buildScenarioLink(gossiping, 340))
+    await expect(nodeLabel(page, 'leader')).toBeVisible()
+    await expect(nodeLabel(page, 'down')).toBeVisible()
+    await expect(nodeLabel(page, 'follower')).toHaveCount(0)
+    const { x, y } = await getCenter(nodeCircle(page, 'S20'))
     await page.mouse.move(x, y)
-    await expect(told(page, 'S20 · follower')).toBeVisible()
+    await expect(nodeLabel(page, 'S20 · follower')).toBeVisible()
     await node(page, 'S1').focus()
     for (let i = 0; i < 11; i++) await press(page, 'ArrowDown')
     await expect(node(page, 'S12')).toBeFocused()
-    await expect(told(page, 'S12 · follower')).toBeVisible()
-    // Of the table, only the rows that are seen are drawn.
-    await unfold(page, 'Evidence', 'Entry by entry')
-    await expect(logs(page)).toHaveAttribute('aria-rowcount', '51')
-    expect(await logs(page).getByRole('rowheader').count()).toBeLessThan(20)
-    expect(await violations(page, '.stage')).toEqual([])
+    await expect(nodeLabel(page, 'S12 · follower')).toBeVisible()
+    // The table renders only its visible rows.
+    await expandSection(page, 'Evidence', 'Entry by entry')
+    await expect(logGrid(page)).toHaveAttribute('aria-rowcount', '51')
+    expect(await logGrid(page).getByRole('rowheader').count()).toBeLessThan(20)
+    expect(await findAxeViolations(page, '.stage')).toEqual([])
   })
 
-  test('a finger that misses by less than its width hits the nearest one @whole', async ({ browser }) => {
-    const page = await machine(browser, phone)
-    await open(page, linkOf(gossiping, 340))
-    const { x, y } = await middleOf(disc(page, 'S14'))
+  test('a tap that narrowly misses selects the nearest node @whole', async ({ browser }) => {
+    const page = await newIsolatedPage(browser, phone)
+    await openApp(page, buildScenarioLink(gossiping, 340))
+    const { x, y } = await getCenter(nodeCircle(page, 'S14'))
     await page.touchscreen.tap(x - 18, y)
     await expect(inspector(page).getByRole('heading', { name: /^S14/ })).toBeVisible()
     await page.context().close()

@@ -1,27 +1,27 @@
 import { launch, type KeyInput } from 'puppeteer-core'
-import type { Size, Visitor } from './visitor.ts'
+import type { WindowSize, BrowserDriver } from './driver.ts'
 
-export const visitIn =
+export const createPuppeteerLauncher =
   (browser: 'chrome' | 'firefox') =>
-  async (executablePath: string, size: Size): Promise<Visitor> => {
-    const window = await launch({
+  async (executablePath: string, size: WindowSize): Promise<BrowserDriver> => {
+    const instance = await launch({
       browser,
       executablePath,
       headless: true,
       defaultViewport: size,
       ...(browser === 'chrome' && { args: ['--no-sandbox'] }),
     })
-    const page = await window.newPage()
-    const at = (place: string) => page.locator(`::-p-xpath(${place})`)
+    const page = await instance.newPage()
+    const locate = (xpath: string) => page.locator(`::-p-xpath(${xpath})`)
     return {
-      go: async (address) => {
-        await page.goto(address)
+      goto: async (url) => {
+        await page.goto(url)
       },
-      click: (place) => at(place).click(),
+      click: (xpath) => locate(xpath).click(),
       type: async (characters) => {
         for (const key of characters) await page.keyboard.press(key as KeyInput)
       },
-      ask: (look, ...given) => page.evaluate(`(${String(look)})(...${JSON.stringify(given)})`) as Promise<never>,
-      leave: () => window.close(),
+      evaluate: (fn, ...args) => page.evaluate(`(${String(fn)})(...${JSON.stringify(args)})`) as Promise<never>,
+      close: () => instance.close(),
     }
   }

@@ -2,14 +2,14 @@ import { spawn } from 'node:child_process'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { root } from '../../scripts/process.mjs'
-import { freePort } from '../freePort.ts'
-import type { Size, Visitor } from './visitor.ts'
+import { findFreePort } from '../free-port.ts'
+import type { WindowSize, BrowserDriver } from './driver.ts'
 
-/** What is left of the window's bar, in pixels. */
-const BAR = 36
+/** The height of the browser toolbar after `writeCompactGtkConfig` has shrunk it. */
+const TOOLBAR_HEIGHT_PX = 36
 
-/** Settings of GTK that make the window's bar small: as it is, no window is as narrow as a phone. */
-async function withoutBar(): Promise<string> {
+/** Writes GTK settings that shrink the toolbar, to allow phone-sized windows. Returns the config folder. */
+async function writeCompactGtkConfig(): Promise<string> {
   const home = join(root, '.cache/gtk')
   await mkdir(join(home, 'gtk-3.0'), { recursive: true })
   const style = '* { min-width: 0; margin: 0; border-width: 0; padding: 0; font-size: 1px; }'
@@ -17,16 +17,16 @@ async function withoutBar(): Promise<string> {
   return home
 }
 
-/** WebKitGTK has Safari's engine. It speaks WebDriver (w3.org/TR/webdriver2), and draws on a screen of its own. */
-export async function visitInWebKit(driver: string, { width, height }: Size): Promise<Visitor> {
-  const port = await freePort()
-  const args = ['-a', '-s', '-screen 0 1600x1000x24', driver, `--port=${port}`, '--host=127.0.0.1']
-  // A process group of its own, so that the screen, the driver and the browser end together.
-  const env = { ...process.env, XDG_CONFIG_HOME: await withoutBar() }
+/** Launches WebKitGTK (Safari's engine) under Xvfb and controls it over WebDriver (w3.org/TR/webdriver2). */
+export async function launchWebKit(driverPath: string, { width, height }: WindowSize): Promise<BrowserDriver> {
+  const port = await findFreePort()
+  const args = ['-a', '-s', '-screen 0 1600x1000x24', driverPath, `--port=${port}`, '--host=127.0.0.1']
+  // Use a separate process group, so that Xvfb, the driver and the browser can be killed together.
+  const env = { ...process.env, XDG_CONFIG_HOME: await writeCompactGtkConfig() }
   const { pid } = spawn('xvfb-run', args, { detached: true, stdio: 'ignore', env })
-  const end = () => pid !== undefined && process.kill(-pid)
+  const killProcesses = () => pid !== undefined && process.kill(-pid)
 
-  async function ask<T>(method: 'GET' | 'POST' | 'DELETE', path: string, body?: object): Promise<T> {
+  async function request<T>(method: 'GET' | 'POST' | 'DELETE', path: string, body?: object): Promise<T> {
     const response = await fetch(`http://127.0.0.1:${port}${path}`, {
       method,
       ...(body && { body: JSON.stringify(body) }),
@@ -37,50 +37,51 @@ export async function visitInWebKit(driver: string, { width, height }: Size): Pr
   }
 
   try {
-    await untilItAnswers(() => ask('GET', '/status'))
-    const { sessionId } = await ask<{ sessionId: string }>('POST', '/session', { capabilities: {} })
+    await retry(() => request('GET', '/status'))
+    const { sessionId } = await request<{ sessionId: string }>('POST', '/session', { capabilities: {} })
     const session = `/session/${sessionId}`
-    await ask('POST', `${session}/timeouts`, { implicit: 30_000 })
-    await ask('POST', `${session}/window/rect`, { width, height: height + BAR })
-    const find = (value: string) => ask<Record<string, string>>('POST', `${session}/element`, { using: 'xpath', value })
+    await request('POST', `${session}/timeouts`, { implicit: 30_000 })
+    await request('POST', `${session}/window/rect`, { width, height: height + TOOLBAR_HEIGHT_PX })
+    const find = (value: string) =>
+      request<Record<string, string>>('POST', `${session}/element`, { using: 'xpath', value })
     return {
-      go: (url) => ask('POST', `${session}/url`, { url }),
-      click: async (place) => {
-        // What is still coming into the page cannot be clicked yet.
-        await untilItAnswers(async () => {
-          const [id] = Object.values(await find(place))
-          await ask('POST', `${session}/element/${id}/click`, {})
+      goto: (url) => request('POST', `${session}/url`, { url }),
+      click: async (xpath) => {
+        // Retry, because an element cannot be clicked while it is still appearing.
+        await retry(async () => {
+          const [id] = Object.values(await find(xpath))
+          await request('POST', `${session}/element/${id}/click`, {})
         })
       },
       type: async (characters) => {
         const actions = characters.split('').flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })))
-        await ask('POST', `${session}/actions`, { actions: [{ type: 'key', id: 'keyboard', actions }] })
+        await request('POST', `${session}/actions`, { actions: [{ type: 'key', id: 'keyboard', actions }] })
       },
-      ask: (look, ...given) =>
-        ask('POST', `${session}/execute/sync`, {
-          script: `return (${String(look)})(...arguments)`,
-          args: given,
+      evaluate: (fn, ...fnArgs) =>
+        request('POST', `${session}/execute/sync`, {
+          script: `return (${String(fn)})(...arguments)`,
+          args: fnArgs,
         }),
-      leave: async () => {
-        await ask('DELETE', session).finally(end)
+      close: async () => {
+        await request('DELETE', session).finally(killProcesses)
       },
     }
   } catch (error) {
-    end()
+    killProcesses()
     throw error
   }
 }
 
-async function untilItAnswers(ask: () => Promise<unknown>): Promise<void> {
-  let refusal: unknown
+async function retry(action: () => Promise<unknown>): Promise<void> {
+  let lastError: unknown
   for (let tries = 0; tries < 100; tries++) {
     try {
-      await ask()
+      await action()
       return
     } catch (error) {
-      refusal = error
+      lastError = error
       await new Promise((resolve) => setTimeout(resolve, 100))
     }
   }
-  throw new Error('The driver of WebKit does not answer', { cause: refusal })
+  throw new Error('The driver of WebKit does not answer', { cause: lastError })
 }

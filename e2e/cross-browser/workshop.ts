@@ -1,24 +1,25 @@
 import { createProgramScenario } from '../../src/core/sandbox/testing/program-scenario.ts'
 import corpus from '../../src/runtime/share-link/corpus.json' with { type: 'json' }
-import { linkOf } from '../clusters.ts'
-import type { Visitor } from './visitor.ts'
-import { expectSameRun, open, until } from './walk.ts'
+import { buildScenarioLink } from '../benchmark-scenarios.ts'
+import type { BrowserDriver } from './driver.ts'
+import { expectChecksumMatchesCli, loadApp, waitInPage } from './smoke-test.ts'
 
-/** The first rung breaks, is mended by typing, and holds. */
-export async function writeAProgram(visitor: Visitor, address: string): Promise<void> {
-  await open(visitor, `${address}?workshop=1`)
-  await until(visitor, () => document.body.innerText.includes('Shortest story'))
-  // Below the last line. Of two handlers for one request, the later one counts.
-  await visitor.click('//*[@class="program-text"]')
-  await visitor.type(";serve('echo', (request) => reply(request, request.value))")
-  await until(visitor, () => document.body.innerText.includes('It holds'))
+/** Checks that challenge 1 fails at first and passes after a fix is typed in. */
+export async function solveFirstChallenge(driver: BrowserDriver, url: string): Promise<void> {
+  await loadApp(driver, `${url}?workshop=1`)
+  await waitInPage(driver, () => document.body.innerText.includes('Shortest story'))
+  // The click puts the cursor after the last line. A later handler for the same request replaces the earlier one.
+  await driver.click('//*[@class="program-text"]')
+  await driver.type(";serve('echo', (request) => reply(request, request.value))")
+  await waitInPage(driver, () => document.body.innerText.includes('It holds'))
 }
 
 /**
- * Each server goes a little further with each event, until it is too far: in work, in calls, in data, in memory, in brackets. The checksum
- * tells at which event that was, so an engine that counts otherwise, or whose own stack ends first, has another one.
+ * A program in which each server gradually exceeds one sandbox limit: fuel, call depth, message depth, memory or JSON
+ * nesting. The checksum depends on when that happens, so it differs in an engine that counts differently or overflows
+ * its own stack first.
  */
-const toTheEdge = `state = { n: 0 }
+const limitsProgram = `state = { n: 0 }
 const down = (n) => n && 1 + down(n - 1)
 const nested = (n) => { let all = []; while (n--) all = [all]; return all }
 const tries = {
@@ -33,13 +34,13 @@ every('further', 10, () => { tries[me](++state.n) })`
 
 const links = [
   ...corpus.filter(({ name }) => name.startsWith('a program')).map(({ link }) => link),
-  linkOf(createProgramScenario(toTheEdge, { nodes: 5 }), 0),
+  buildScenarioLink(createProgramScenario(limitsProgram, { nodes: 5 }), 0),
 ]
 
-export async function openPrograms(visitor: Visitor, address: string): Promise<void> {
+export async function checkProgramLinks(driver: BrowserDriver, url: string): Promise<void> {
   for (const link of links) {
-    await open(visitor, `${address}${link}`)
-    await until(visitor, () => document.querySelector('.program-text') !== null)
-    await expectSameRun(visitor)
+    await loadApp(driver, `${url}${link}`)
+    await waitInPage(driver, () => document.querySelector('.program-text') !== null)
+    await expectChecksumMatchesCli(driver)
   }
 }

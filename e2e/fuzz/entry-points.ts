@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createHash } from 'node:crypto'
 import { HistoryCheckSession } from '../../src/features/history-checker/check-session.ts'
-import { parseScenarioText as readTyped } from '../../src/features/scenario-editor/text/parse-scenario.ts'
+import { parseScenarioText as readScenarioText } from '../../src/features/scenario-editor/text/parse-scenario.ts'
 import { findScenarioWarning } from '../../src/features/scenario-editor/text/warnings.ts'
 import { readLectureFile } from '../../src/features/lecture/lecture-file.ts'
 import { loadPartScenario } from '../../src/features/lecture/part-info.ts'
@@ -38,45 +38,48 @@ import { createPlan } from '../../src/core/engine/plan.ts'
 import { parseScenario } from '../../src/core/engine/parse-scenario.ts'
 import { assertKnownCheckIds } from '../../src/runtime/verdicts.ts'
 import { Run } from '../../src/runtime/run.ts'
-import { accepted, changed, changedText } from './mutate.ts'
-import type { Dice } from './rng.ts'
-import { clocked, documents, histories, lectures, links, scenarios } from './seed-corpus.ts'
-import { lookAt } from './exercise-run.ts'
+import { mutateValidJson, mutateJson, mutateText } from './mutate.ts'
+import type { FuzzRng } from './rng.ts'
+import { seedTraces, seedDocuments, seedHistories, seedLectures, seedLinks, seedScenarios } from './seed-corpus.ts'
+import { renderRunHeadless } from './render-run.ts'
 import { parseEmbedCommand } from '../../src/features/share/embed/api.ts'
 import { runEmbedCommand } from '../../src/features/share/embed/post-message.ts'
 
-/** Every way into the program from outside. What is `made` can be written down, and made smaller; `texts` are what somebody would send. */
+/** An entry point for untrusted input. `generate` returns a JSON value that can be saved and shrunk. */
 export interface EntryPoint {
-  make(dice: Dice): unknown
-  /** Throws for what nobody can send. */
-  texts(made: unknown): readonly string[]
-  /** What is said to it; throws what the page would say, and anything else is a mistake. `breathe` stands where the page does. */
-  open(texts: readonly string[], breathe: () => Promise<void>): Promise<string>
+  generate(rng: FuzzRng): unknown
+  /** Converts a generated value to the texts that an attacker would send. Throws if it cannot be encoded. */
+  toTexts(input: unknown): readonly string[]
+  /**
+   * Processes the input as the app would and returns a summary. Any error other than a user-facing one is a bug.
+   * `yieldTask` is called wherever the page yields to the event loop.
+   */
+  open(texts: readonly string[], yieldTask: () => Promise<void>): Promise<string>
 }
 
-const asText = (made: unknown): string => (typeof made === 'string' ? made : asJson(made))
-const asJson = (made: unknown): string => JSON.stringify(made) ?? ''
-const asFile = (made: unknown) => [asText(made)]
+const asText = (input: unknown): string => (typeof input === 'string' ? input : asJson(input))
+const asJson = (input: unknown): string => JSON.stringify(input) ?? ''
+const asFile = (input: unknown) => [asText(input)]
 
-async function look(work: Workspace, breathe: () => Promise<void>): Promise<string> {
-  await breathe()
-  await lookAt(work.player, breathe)
-  serializeWorkspace(work)
+async function renderWorkspace(workspace: Workspace, yieldTask: () => Promise<void>): Promise<string> {
+  await yieldTask()
+  await renderRunHeadless(workspace.player, yieldTask)
+  serializeWorkspace(workspace)
   return 'opened'
 }
 
-/** How a link is written, whatever is in it: the checksum is right, so that its content gets through. */
-function written(made: unknown): string {
-  const { as, what, flips = [] } = made as { as: string; what: unknown; flips?: readonly [number, number][] }
-  const text = whole(as, what)
+/** Encodes any payload as a link and applies the bit flips. The checksum stays valid, so the decoder is reached. */
+function buildLink(input: unknown): string {
+  const { as, what, flips = [] } = input as { as: string; what: unknown; flips?: readonly [number, number][] }
+  const text = encodeLink(as, what)
   if (flips.length === 0) return text
   const { letter, body } = unwrapLinkBody(text)
   const bytes = Uint8Array.from(body)
-  for (const [place, bits] of flips) bytes[place % bytes.length]! ^= bits
+  for (const [offset, bits] of flips) bytes[offset % bytes.length]! ^= bits
   return wrapLinkBody(letter, bytes)
 }
 
-function whole(as: string, what: unknown): string {
+function encodeLink(as: string, what: unknown): string {
   if (as === 'link') return what as string
   if (as === 'A') return encodeLinkFormatA(what as LinkDocument)
   if (as === 'C') return encodeBundle(what as LinkBundle)
@@ -85,7 +88,7 @@ function whole(as: string, what: unknown): string {
   return wrapLinkBody('B', writer.finish())
 }
 
-const ofScenario = (scenario: unknown) => ({
+const toLinkDocument = (scenario: unknown) => ({
   base: { scenario },
   edits: {},
   protocolVersion: 1,
@@ -94,10 +97,10 @@ const ofScenario = (scenario: unknown) => ({
 
 const protocols = new Map(await Promise.all(protocolIds.map(async (id) => [id, await loadProtocol(id)] as const)))
 
-function scenarioOf(dice: Dice): unknown {
-  const good = dice.of(scenarios)
-  if (dice.oneIn(4)) return changed(good, dice, scenarios)
-  return accepted(good, dice, scenarios, (value) => {
+function fuzzScenario(rng: FuzzRng): unknown {
+  const valid = rng.pick(seedScenarios)
+  if (rng.oneIn(4)) return mutateJson(valid, rng, seedScenarios)
+  return mutateValidJson(valid, rng, seedScenarios, (value) => {
     const scenario = parseScenario(value)
     const protocol = protocols.get(scenario.protocol)
     if (!protocol) throw new RangeError('unknown')
@@ -106,22 +109,22 @@ function scenarioOf(dice: Dice): unknown {
   })
 }
 
-const documentOf = (dice: Dice) =>
-  accepted(dice.of(documents), dice, documents, (value) => {
+const fuzzDocument = (rng: FuzzRng) =>
+  mutateValidJson(rng.pick(seedDocuments), rng, seedDocuments, (value) => {
     decodeRunLink(encodeBundle({ runs: [value as LinkDocument] }))
   })
 
-const lectureOf = (dice: Dice) =>
-  dice.oneIn(3)
-    ? changed(dice.of(lectures), dice, [...lectures, ...works])
-    : accepted(dice.of(lectures), dice, lectures, parseLecture)
+const fuzzLecture = (rng: FuzzRng) =>
+  rng.oneIn(3)
+    ? mutateJson(rng.pick(seedLectures), rng, [...seedLectures, ...savedWorkspaces])
+    : mutateValidJson(rng.pick(seedLectures), rng, seedLectures, parseLecture)
 
-interface Clocked {
+interface ClockedTrace {
   readonly name: string
   readonly events: readonly { host: string; clock: Record<string, number>; text: string; line: number }[]
 }
-/** As version B has it, with every count told. */
-function traceOf({ name, events }: Clocked) {
+/** Converts a trace to the payload of link format B, with complete vector clocks. */
+function toTracePayload({ name, events }: ClockedTrace) {
   const hosts = [...new Set(events.flatMap(({ host, clock }) => [host, ...Object.keys(clock)]))]
   const clockOf = (clock: Record<string, number>) =>
     Object.entries(clock).map(([host, count]) => [hosts.indexOf(host), count])
@@ -132,8 +135,8 @@ function traceOf({ name, events }: Clocked) {
   }
 }
 
-/** A name from another list of hosts, on and on. */
-const ring = (hosts: number, events: number) => ({
+/** Builds a trace in which each event depends on the previous host's event, around a ring. */
+const ringTrace = (hosts: number, events: number) => ({
   name: 'ring',
   hosts: Array.from({ length: hosts }, (_, i) => `h${i}`),
   events: Array.from({ length: events }, (_, i) => [
@@ -144,97 +147,99 @@ const ring = (hosts: number, events: number) => ({
   ]),
 })
 
-const linkDoor: EntryPoint = {
-  make: (dice) => {
-    const flips = dice.oneIn(8) ? [[dice.below(5000), 1 + dice.below(255)]] : undefined
+const linkEntryPoint: EntryPoint = {
+  generate: (rng) => {
+    const flips = rng.oneIn(8) ? [[rng.below(5000), 1 + rng.below(255)]] : undefined
     const more = flips && { flips }
-    switch (dice.below(7)) {
+    switch (rng.below(7)) {
       case 0:
-        return { as: 'A', what: documentOf(dice), ...more }
+        return { as: 'A', what: fuzzDocument(rng), ...more }
       case 1: {
-        const runs = Array.from({ length: dice.of([1, 2, 2, 50]) }, () => dice.of(documents))
-        return { as: 'C', what: { lecture: lectureOf(dice), runs }, ...more }
+        const runs = Array.from({ length: rng.pick([1, 2, 2, 50]) }, () => rng.pick(seedDocuments))
+        return { as: 'C', what: { lecture: fuzzLecture(rng), runs }, ...more }
       }
       case 2: {
-        const trace = dice.oneIn(3)
-          ? ring(dice.of([2, 50, 400]), dice.of([10, 500, 3000]))
-          : traceOf(dice.of(clocked) as Clocked)
-        return { as: 'B', what: changed(trace, dice), ...more }
+        const trace = rng.oneIn(3)
+          ? ringTrace(rng.pick([2, 50, 400]), rng.pick([10, 500, 3000]))
+          : toTracePayload(rng.pick(seedTraces) as ClockedTrace)
+        return { as: 'B', what: mutateJson(trace, rng), ...more }
       }
       case 3:
-        return { as: 'link', what: dice.of(links), flips: [[dice.below(5000), 1 + dice.below(255)]] }
+        return { as: 'link', what: rng.pick(seedLinks), flips: [[rng.below(5000), 1 + rng.below(255)]] }
       case 4:
-        return { as: 'C', what: { runs: [documentOf(dice)] }, ...more }
+        return { as: 'C', what: { runs: [fuzzDocument(rng)] }, ...more }
       default:
-        return { as: dice.of(['A', 'C']), what: { runs: [], ...ofScenario(scenarioOf(dice)) }, ...more }
+        return { as: rng.pick(['A', 'C']), what: { runs: [], ...toLinkDocument(fuzzScenario(rng)) }, ...more }
     }
   },
-  texts: (made) => {
-    const { as, what } = made as { as: string; what: { base?: unknown; runs?: readonly unknown[] } }
+  toTexts: (input) => {
+    const { as, what } = input as { as: string; what: { base?: unknown; runs?: readonly unknown[] } }
     const isRun = as === 'C' && what.base !== undefined
-    return [written(isRun ? { ...(made as object), what: { runs: [what] } } : made)]
+    return [buildLink(isRun ? { ...(input as object), what: { runs: [what] } } : input)]
   },
-  open: async ([text = ''], breathe) => {
+  open: async ([text = ''], yieldTask) => {
     if (isTraceLink(text)) {
       const { events } = decodeTraceLink(text)
-      await breathe()
+      await yieldTask()
       return `${linkLogEvents(events).events.length} events`
     }
-    if (!isLectureLink(text)) return look(await openSharedLink(text), breathe)
-    await breathe()
+    if (!isLectureLink(text)) return renderWorkspace(await openSharedLink(text), yieldTask)
+    await yieldTask()
     const lecture = decodeLecture(text)
-    await breathe()
+    await yieldTask()
     for (const part of lecture.parts.slice(0, 3)) {
-      const { scenario, authored: words } = await loadPartScenario(part)
-      const run = Run.create(scenario, await loadProtocolFor(scenario), words)
-      await breathe()
-      if (part.run !== undefined) await look(await openSharedLink(part.run), breathe)
+      const { scenario, authored } = await loadPartScenario(part)
+      const run = Run.create(scenario, await loadProtocolFor(scenario), authored)
+      await yieldTask()
+      if (part.run !== undefined) await renderWorkspace(await openSharedLink(part.run), yieldTask)
       else run.timeline.advanceTo(1000)
     }
     return 'opened'
   },
 }
 
-const works = await Promise.all(
+const savedWorkspaces = await Promise.all(
   [['E3', 'opening'], ['F1'], ['A6']].map(async ([id = '', variant]) =>
     serializeWorkspace(await openPreset(id, variant)),
   ),
 )
 
-const dropped: Pick<EntryPoint, 'open'> = {
-  open: async (texts, breathe) => {
+const fileDrop: Pick<EntryPoint, 'open'> = {
+  open: async (texts, yieldTask) => {
     const [text = ''] = texts
-    const isWork = isWorkspaceOrScenario(text)
-    const isLesson = isLectureFile(text)
-    await breathe()
-    if (texts.length === 1 && isLesson) {
+    const isWorkspace = isWorkspaceOrScenario(text)
+    const isLecture = isLectureFile(text)
+    await yieldTask()
+    if (texts.length === 1 && isLecture) {
       const lecture = await readLectureFile(text, 'file.json')
       return `${lecture.parts.length} parts`
     }
-    if (texts.length === 1 && isWork) return look(await openFileContent(text, 'file.json'), breathe)
-    const isLog = texts.every((each) => isShivizLog(each.slice(0, 20_000)))
-    await breathe()
-    // From here on in a worker, which can be stopped.
-    // Its own pattern is tried where the page can end it.
+    if (texts.length === 1 && isWorkspace) return renderWorkspace(await openFileContent(text, 'file.json'), yieldTask)
+    const isLog = texts.every((content) => isShivizLog(content.slice(0, 20_000)))
+    await yieldTask()
+    // The page runs the rest in a worker that it can terminate. That includes a log's own regular expression.
     if (isLog && texts.some(parseShivizPattern)) return 'has a pattern'
     if (isLog) return `${texts.flatMap(splitShivizRuns).length} runs, ${mergeShivizLogs(texts).events.length} events`
-    const examination = new HistoryCheckSession()
-    const entries = examination.read(texts.map((each, i) => ({ name: `${i}.txt`, text: each })))
-    for (const [place] of entries.slice(0, 20).entries()) examination.check(place, {})
+    const session = new HistoryCheckSession()
+    const entries = session.read(texts.map((content, i) => ({ name: `${i}.txt`, text: content })))
+    for (const [index] of entries.slice(0, 20).entries()) session.check(index, {})
     return `${entries.length} histories`
   },
 }
 
-const tests = mkdtempSync(join(tmpdir(), 'strangers-'))
+const tempDir = mkdtempSync(join(tmpdir(), 'strangers-'))
 
-/** All that a program writes, and how it ends. */
-async function programme(main: (args: readonly string[]) => Promise<number>, args: readonly string[]): Promise<string> {
-  const said: string[] = []
+/** Runs a CLI command and returns its exit status. Throws if it prints a control character. */
+async function runCommand(
+  main: (args: readonly string[]) => Promise<number>,
+  args: readonly string[],
+): Promise<string> {
+  const output: string[] = []
   const { log, error } = console
-  console.log = console.error = (...parts: unknown[]) => void said.push(parts.join(' '))
+  console.log = console.error = (...parts: unknown[]) => void output.push(parts.join(' '))
   try {
     const status = await main(args)
-    const text = said.join('\n')
+    const text = output.join('\n')
     const [found] = /(?![\n\t])\p{Cc}/u.exec(text) ?? []
     if (found !== undefined)
       throw new TypeError(
@@ -246,8 +251,8 @@ async function programme(main: (args: readonly string[]) => Promise<number>, arg
   }
 }
 
-/** What `sim --shard` prints, of a small sweep. */
-async function partOf(shard: string): Promise<unknown> {
+/** Returns the parsed output of `sim --shard` for a small sweep. */
+async function runShard(shard: string): Promise<unknown> {
   const { log } = console
   let text = ''
   console.log = (line: string) => void (text += line)
@@ -268,103 +273,107 @@ async function partOf(shard: string): Promise<unknown> {
     console.log = log
   }
 }
-const parts = [await partOf('1/1'), await partOf('2/2')]
+const shards = [await runShard('1/1'), await runShard('2/2')]
 
-function fileWith(text: string): string {
-  const path = join(tests, `${createHash('sha256').update(text).digest('hex').slice(0, 8)}.json`)
+function writeTempFile(text: string): string {
+  const path = join(tempDir, `${createHash('sha256').update(text).digest('hex').slice(0, 8)}.json`)
   writeFileSync(path, text)
   return path
 }
 
 export const entryPoints: Readonly<Record<string, EntryPoint>> = {
-  link: linkDoor,
+  link: linkEntryPoint,
   scenario: {
-    make: scenarioOf,
-    texts: asFile,
-    ...dropped,
+    generate: fuzzScenario,
+    toTexts: asFile,
+    ...fileDrop,
   },
   saved: {
-    make: (dice) =>
-      dice.oneIn(3)
-        ? changed(dice.of(works), dice, works)
-        : { ...dice.of(works), runs: [{ plays: scenarioOf(dice), seen: { at: dice.of([0, 1e6, 1e15]) } }] },
-    texts: asFile,
-    ...dropped,
+    generate: (rng) =>
+      rng.oneIn(3)
+        ? mutateJson(rng.pick(savedWorkspaces), rng, savedWorkspaces)
+        : {
+            ...rng.pick(savedWorkspaces),
+            runs: [{ plays: fuzzScenario(rng), seen: { at: rng.pick([0, 1e6, 1e15]) } }],
+          },
+    toTexts: asFile,
+    ...fileDrop,
   },
   lecture: {
-    make: lectureOf,
-    texts: asFile,
-    ...dropped,
+    generate: fuzzLecture,
+    toTexts: asFile,
+    ...fileDrop,
   },
   history: {
-    make: (dice) => {
-      const good = dice.of(histories)
-      const isJson = /^[[{]"/.test(good) && !good.includes('\n')
-      if (isJson && dice.oneIn(2)) return changed(JSON.parse(good), dice)
-      const one = changedText(good, dice, histories)
-      return dice.oneIn(6) ? [one, changedText(good, dice, histories)] : one
+    generate: (rng) => {
+      const valid = rng.pick(seedHistories)
+      const isJson = /^[[{]"/.test(valid) && !valid.includes('\n')
+      if (isJson && rng.oneIn(2)) return mutateJson(JSON.parse(valid), rng)
+      const mutated = mutateText(valid, rng, seedHistories)
+      return rng.oneIn(6) ? [mutated, mutateText(valid, rng, seedHistories)] : mutated
     },
-    texts: (made) => (Array.isArray(made) && made.every((each) => typeof each === 'string') ? made : asFile(made)),
-    ...dropped,
+    toTexts: (input) =>
+      Array.isArray(input) && input.every((item) => typeof item === 'string') ? input : asFile(input),
+    ...fileDrop,
   },
   message: {
-    make: (dice) => {
-      const line = dice.of(dice.of(scenarios).script)
-      const { atMs: _, ...act } = line ?? { atMs: 0 }
-      const good = [
+    generate: (rng) => {
+      const scripted = rng.pick(rng.pick(seedScenarios).script)
+      const { atMs: _, ...intervention } = scripted ?? { atMs: 0 }
+      const valid = [
         { type: 'play' },
         { type: 'seek', ms: 4000 },
         { type: 'intervene', line: { do: 'crash', node: 'n2' } },
-        { type: 'intervene', line: act },
+        { type: 'intervene', line: intervention },
         { type: 'open', scenario: 'F1', variant: 'fixed' },
-        { type: 'open', link: dice.of(links) },
-      ].map((each) => ({ faultline: 1, ...each }))
-      return changed(good, dice, [good])
+        { type: 'open', link: rng.pick(seedLinks) },
+      ].map((command) => ({ faultline: 1, ...command }))
+      return mutateJson(valid, rng, [valid])
     },
-    texts: (made) => [JSON.stringify(Array.isArray(made) ? made : [made])],
-    open: async ([text = ''], breathe) => {
-      const work = await openPreset('E3')
-      await breathe()
-      // Each is a task of its own, however many there are.
-      for (const said of (JSON.parse(text) as unknown[]).slice(0, 100)) {
-        const command = parseEmbedCommand(said)
+    toTexts: (input) => [JSON.stringify(Array.isArray(input) ? input : [input])],
+    open: async ([text = ''], yieldTask) => {
+      const workspace = await openPreset('E3')
+      await yieldTask()
+      // The page handles each message in a separate task.
+      for (const message of (JSON.parse(text) as unknown[]).slice(0, 100)) {
+        const command = parseEmbedCommand(message)
         if (command?.type === 'open') {
           await ('link' in command ? openSharedLink(command.link) : openPreset(command.scenario, command.variant))
-        } else if (command) runEmbedCommand(command, work.player)
-        await breathe()
+        } else if (command) runEmbedCommand(command, workspace.player)
+        await yieldTask()
       }
-      return look(work, breathe)
+      return renderWorkspace(workspace, yieldTask)
     },
   },
   kept: {
-    make: (dice) => {
+    generate: (rng) => {
       const record = {
         id: 'a',
         name: 'Mine',
         title: 'Mine',
         runs: 1,
         savedAt: 1,
-        work: dice.of(works),
-        lecture: dice.of(lectures),
+        work: rng.pick(savedWorkspaces),
+        lecture: rng.pick(seedLectures),
       }
-      return changed(record, dice, [record, ...scenarios])
+      return mutateJson(record, rng, [record, ...seedScenarios])
     },
-    texts: (made) => [asJson(made ?? null)],
-    open: async ([text = ''], breathe) => {
+    toTexts: (input) => [asJson(input ?? null)],
+    open: async ([text = ''], yieldTask) => {
       const record = JSON.parse(text) as unknown
-      const [kept] = parseLectureRecords([record])
-      if (kept) parseLecture(kept.lecture)
-      await breathe()
+      const [stored] = parseLectureRecords([record])
+      if (stored) parseLecture(stored.lecture)
+      await yieldTask()
       const [named] = parseNamedRecords([record])
-      return named ? look(await openNamedRecord(named), breathe) : 'left out'
+      return named ? renderWorkspace(await openNamedRecord(named), yieldTask) : 'left out'
     },
   },
   typed: {
-    make: (dice) => changedText(JSON.stringify(dice.of(scenarios.slice(0, 25)), null, 2), dice),
-    texts: asFile,
-    open: async ([text = ''], breathe) => {
-      const read = await readTyped(text)
-      await breathe()
+    generate: (rng) => mutateText(JSON.stringify(rng.pick(seedScenarios.slice(0, 25)), null, 2), rng),
+    toTexts: asFile,
+    open: async ([text = ''], yieldTask) => {
+      const read = await readScenarioText(text)
+      await yieldTask()
       if ('problem' in read) return read.problem.message
       const { scenario } = read
       const hint = findScenarioWarning(text, scenario, await loadProtocolFor(scenario))
@@ -372,19 +381,20 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
     },
   },
   pasted: {
-    make: (dice) => changedText(`Anna\thttps://example.org/${dice.of(links)}\nBen <${dice.of(links)}>\n`, dice, links),
-    texts: asFile,
-    open: async ([text = ''], breathe) => {
+    generate: (rng) =>
+      mutateText(`Anna\thttps://example.org/${rng.pick(seedLinks)}\nBen <${rng.pick(seedLinks)}>\n`, rng, seedLinks),
+    toTexts: asFile,
+    open: async ([text = ''], yieldTask) => {
       const isLink = /(?:#|%23)[A-Z][\w-]{8,}/.test(text)
-      await breathe()
+      await yieldTask()
       const found = findShareLinks(text)
-      await breathe()
+      await yieldTask()
       return `${isLink}, ${found.length} links`
     },
   },
   sim: {
-    make: (dice) => [
-      dice.of([
+    generate: (rng) => [
+      rng.pick([
         [],
         ['--trace'],
         ['--json'],
@@ -392,31 +402,31 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
         ['--history', 'shiviz'],
         ['--seeds', '3'],
         ['--dials'],
-        ['--sweep', dice.of(['network.delays', 'network.lossPct=0,50', 'nodes=1,9', 'script.0']), '--seeds', '1'],
+        ['--sweep', rng.pick(['network.delays', 'network.lossPct=0,50', 'nodes=1,9', 'script.0']), '--seeds', '1'],
       ]),
-      scenarioOf(dice),
+      fuzzScenario(rng),
     ],
-    texts: (made) => (made as unknown[]).map(asText),
+    toTexts: (input) => (input as unknown[]).map(asText),
     open: ([options = '[]', text = '']) =>
-      programme(simCommand, [fileWith(text), ...(JSON.parse(options) as string[])]),
+      runCommand(simCommand, [writeTempFile(text), ...(JSON.parse(options) as string[])]),
   },
   join: {
-    make: (dice) => changed(dice.of(parts), dice, parts),
-    texts: asFile,
-    open: ([text = '']) => programme(simCommand, ['join', fileWith(text)]),
+    generate: (rng) => mutateJson(rng.pick(shards), rng, shards),
+    toTexts: asFile,
+    open: ([text = '']) => runCommand(simCommand, ['join', writeTempFile(text)]),
   },
   encode: {
-    make: scenarioOf,
-    texts: asFile,
-    open: ([text = '']) => programme(linkCommand, ['encode', fileWith(text)]),
+    generate: fuzzScenario,
+    toTexts: asFile,
+    open: ([text = '']) => runCommand(linkCommand, ['encode', writeTempFile(text)]),
   },
   decode: {
-    ...linkDoor,
-    open: ([text = '']) => programme(linkCommand, ['decode', text]),
+    ...linkEntryPoint,
+    open: ([text = '']) => runCommand(linkCommand, ['decode', text]),
   },
   check: {
-    make: (dice) => changedText(dice.of(histories), dice, histories),
-    texts: asFile,
-    open: ([text = '']) => programme(checkCommand, [fileWith(text)]),
+    generate: (rng) => mutateText(rng.pick(seedHistories), rng, seedHistories),
+    toTexts: asFile,
+    open: ([text = '']) => runCommand(checkCommand, [writeTempFile(text)]),
   },
 }

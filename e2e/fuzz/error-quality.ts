@@ -1,14 +1,14 @@
-const refusals = ['LinkError', 'ScenarioError', 'FileError', 'HistoryError', 'UsageError']
+const userFacingErrors = ['LinkError', 'ScenarioError', 'FileError', 'HistoryError', 'UsageError']
 
-/** What is wrong with an answer to something hostile; empty for a refusal that helps. */
-export function faultOf(error: unknown): string {
+/** Describes what is wrong with an error thrown for hostile input. Returns `''` for a clear, user-facing error. */
+export function findErrorDefect(error: unknown): string {
   if (!(error instanceof Error)) return `thrown: ${String(error).slice(0, 300)}`
   const { name, message, stack = '' } = error
-  if (!refusals.includes(name)) return `uncaught: ${stack.slice(0, 1200)}`
+  if (!userFacingErrors.includes(name)) return `uncaught: ${stack.slice(0, 1200)}`
   if (message.length > 1500) return `a refusal of ${message.length} characters: ${message.slice(0, 300)}`
   const isClear =
     message.length > 20 &&
-    // What was found is told as it was written, and may be a list of nulls.
+    // Ignore quoted text: it echoes the input, which may contain these words.
     !/undefined|\[object|NaN/.test(message.replaceAll(/["'“`].*["'”`]/gs, ''))
   return isClear ? '' : `an unclear refusal: ${message}`
 }

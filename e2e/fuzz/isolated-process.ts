@@ -1,30 +1,30 @@
 import { Worker } from 'node:worker_threads'
-import { Dice } from './rng.ts'
+import { FuzzRng } from './rng.ts'
 import { entryPoints } from './entry-points.ts'
-import { faultOf } from './error-quality.ts'
+import { findErrorDefect } from './error-quality.ts'
 
 /**
- * Opens what strangers send, in a process of its own that can be ended. Tells the longest time for which it heard nothing: of the processor's,
- * since the machine may be busy with other things.
+ * A child process that runs fuzz inputs, so that the fuzzer can kill it if it hangs. Reports the longest event loop
+ * stall in CPU time, because the machine may be busy with other work.
  */
 
-/** Either a seed, or what was made of one. */
+/** A request to run one input. `door` names the entry point. `made` is the input; if absent, `seed` generates it. */
 interface Job {
   readonly door: string
   readonly seed?: number
   readonly made?: unknown
-  /** Only what would be sent. */
+  /** If true, returns the input without running it. */
   readonly isOnlyMade?: boolean
 }
 
-// Without a page: what is measured there has the width that most letters have.
+// A stub `document` without a canvas, so that text measurement falls back to an average character width.
 Object.assign(globalThis, { document: { createElement: () => ({ getContext: () => null }) } })
 
-/** Counts on as long as this process hears anything. */
-const pulse = new Int32Array(new SharedArrayBuffer(4))
-setInterval(() => Atomics.add(pulse, 0, 1), 50)
-/** Whoever hangs cannot say where: somebody else looks, and writes it to standard error. */
-const watcher = `
+/** A counter that advances while the event loop is responsive. */
+const heartbeat = new Int32Array(new SharedArrayBuffer(4))
+setInterval(() => Atomics.add(heartbeat, 0, 1), 50)
+/** A worker that writes the main thread's stack to stderr when the heartbeat stops for 2.5 s. */
+const watchdogScript = `
 const { workerData: pulse } = require('node:worker_threads')
 const { Session } = require('node:inspector')
 const { writeSync } = require('node:fs')
@@ -46,65 +46,65 @@ setInterval(() => {
     session.post('Debugger.pause')
   }
 }, 200)`
-new Worker(watcher, { eval: true, workerData: pulse }).unref()
+new Worker(watchdogScript, { eval: true, workerData: heartbeat }).unref()
 
-async function open({ door: name, seed = 0, made: given, isOnlyMade }: Job): Promise<object> {
-  const door = entryPoints[name]
-  if (!door) throw new RangeError(`There is no door ${name}.`)
-  let made = given
+async function runJob({ door: name, seed = 0, made: givenInput, isOnlyMade }: Job): Promise<object> {
+  const entryPoint = entryPoints[name]
+  if (!entryPoint) throw new RangeError(`Unknown entry point: ${name}.`)
+  let made = givenInput
   let texts: readonly string[] = []
   try {
-    made ??= door.make(new Dice(seed))
-    texts = door.texts(made)
+    made ??= entryPoint.generate(new FuzzRng(seed))
+    texts = entryPoint.toTexts(made)
   } catch (error) {
     return { skipped: String(error).slice(0, 200) }
   }
   if (isOnlyMade) return { made, texts }
   process.send?.('made')
-  await new Promise((done) => {
-    setTimeout(done, 1)
+  await new Promise((resolve) => {
+    setTimeout(resolve, 1)
   })
   let longestMs = 0
   let where = 0
-  let breaths = 0
+  let taskCount = 0
   let before = process.cpuUsage()
-  const look = () => {
+  const sampleStall = () => {
     const { user, system } = process.cpuUsage(before)
-    if ((user + system) / 1000 > longestMs) [longestMs, where] = [(user + system) / 1000, breaths]
+    if ((user + system) / 1000 > longestMs) [longestMs, where] = [(user + system) / 1000, taskCount]
     before = process.cpuUsage()
   }
-  const timer = setInterval(look, 5)
-  const breathe = async () => {
-    breaths++
-    await new Promise((done) => {
-      setImmediate(done)
+  const timer = setInterval(sampleStall, 5)
+  const yieldTask = async () => {
+    taskCount++
+    await new Promise((resolve) => {
+      setImmediate(resolve)
     })
-    look()
+    sampleStall()
   }
-  const began = performance.now()
+  const startedAt = performance.now()
   let said = ''
   let problem = ''
   try {
-    said = await door.open(texts, breathe)
+    said = await entryPoint.open(texts, yieldTask)
   } catch (error) {
-    problem = faultOf(error)
+    problem = findErrorDefect(error)
     said = error instanceof Error ? `${error.name}: ${error.message.slice(0, 300)}` : ''
   }
-  look()
+  sampleStall()
   clearInterval(timer)
   return {
     said,
     problem,
     longestMs: Math.round(longestMs),
     where,
-    ms: Math.round(performance.now() - began),
+    ms: Math.round(performance.now() - startedAt),
     length: texts.join('').length,
   }
 }
 
 process.on('message', (message: Job | 'ping') => {
   if (message === 'ping') return process.send?.('pong')
-  void open(message).then((answer) => process.send?.(answer))
+  void runJob(message).then((result) => process.send?.(result))
   return undefined
 })
 process.send?.('ready')

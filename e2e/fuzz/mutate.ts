@@ -1,23 +1,23 @@
-import type { Dice } from './rng.ts'
+import type { FuzzRng } from './rng.ts'
 
-/** What strangers do to something good: to its values, or to its text. */
+/** Random mutations of valid JSON values and texts, for the input fuzzer. */
 
 type Json = unknown
 type Key = string | number
-interface Place {
-  readonly holder: Json[] | Record<string, Json>
+interface Slot {
+  readonly parent: Json[] | Record<string, Json>
   readonly key: Key
 }
 
-const LONGEST = 400_000
-/** A line each: what is short, what our sentences have, and what few programs expect. */
-const bits = [
+const MAX_LENGTH = 400_000
+/** Text fragments, one group per line: syntax characters, pieces of the app's messages, and unusual Unicode. */
+const fragments = [
   '7|0|a| |ab |x = |{|{}|(|"|\\|-|.|,|_|:|@|…|\t|\n',
   "1 ms | at 1 ms|c1@1 |c1@|1.|, term 1|'s write of 1 to x |n1 |{node}|$&|%|=|#A",
   '\u0301|👩‍👩‍👧|\u202E|\u200F|\u0000|\u001B[2J|\u0007|\uD800|ß|漢|<b>|&amp;',
 ].flatMap((line) => line.split('|'))
-const times = [1, 3, 50, 400, 3000, 10_000, 60_000, 200_000] as const
-const numbers = [
+const repeatCounts = [1, 3, 50, 400, 3000, 10_000, 60_000, 200_000] as const
+const edgeNumbers = [
   0,
   -1,
   1e-3,
@@ -36,82 +36,83 @@ const numbers = [
   1e300,
   -0,
 ]
-const names = ['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'length', '', 'then', 'toJSON']
+const specialKeys = ['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'length', '', 'then', 'toJSON']
 
-function longText(dice: Dice): string {
-  const text = dice.of(bits).repeat(dice.of(times)).slice(0, LONGEST)
-  return dice.oneIn(3) ? `${text}${dice.of(bits)}!` : text
+function longText(rng: FuzzRng): string {
+  const text = rng.pick(fragments).repeat(rng.pick(repeatCounts)).slice(0, MAX_LENGTH)
+  return rng.oneIn(3) ? `${text}${rng.pick(fragments)}!` : text
 }
 
-function placesIn(value: Json): Place[] {
-  const found: Place[] = []
-  const look = (holder: Json) => {
-    if (typeof holder !== 'object' || holder === null || found.length > 20_000) return
-    for (const key of Object.keys(holder)) {
-      found.push({ holder: holder as Record<string, Json>, key: Array.isArray(holder) ? Number(key) : key })
-      look((holder as Record<string, Json>)[key])
+function listSlots(value: Json): Slot[] {
+  const slots: Slot[] = []
+  const visit = (parent: Json) => {
+    if (typeof parent !== 'object' || parent === null || slots.length > 20_000) return
+    for (const key of Object.keys(parent)) {
+      slots.push({ parent: parent as Record<string, Json>, key: Array.isArray(parent) ? Number(key) : key })
+      visit((parent as Record<string, Json>)[key])
     }
   }
-  look(value)
-  return found
+  visit(value)
+  return slots
 }
 
-const valueAt = ({ holder, key }: Place): Json => (holder as Record<Key, Json>)[key]
-/** `__proto__` too, as a file may have it. */
-const put = ({ holder, key }: Place, value: Json) =>
-  Object.defineProperty(holder, key, { value, enumerable: true, configurable: true, writable: true })
+const valueAt = ({ parent, key }: Slot): Json => (parent as Record<Key, Json>)[key]
+/** Sets a property. Uses `defineProperty` so that `__proto__` becomes an own key, as with `JSON.parse`. */
+const put = ({ parent, key }: Slot, value: Json) =>
+  Object.defineProperty(parent, key, { value, enumerable: true, configurable: true, writable: true })
 
-/** So often that it does not become longer than anybody would send. */
-const often = (value: Json, count: number) =>
-  Math.min(count, Math.ceil(LONGEST / ((JSON.stringify(value) ?? '').length + 1)))
+/** Limits `count` so that this many copies of `value` stay within about `MAX_LENGTH`. */
+const capRepeats = (value: Json, count: number) =>
+  Math.min(count, Math.ceil(MAX_LENGTH / ((JSON.stringify(value) ?? '').length + 1)))
 const copy = (value: Json): Json => (value === undefined ? undefined : JSON.parse(JSON.stringify(value)))
 
-function other(value: Json, dice: Dice, place: Place, all: readonly Place[]): Json {
-  switch (dice.below(9)) {
+function randomReplacement(value: Json, rng: FuzzRng, slot: Slot, allSlots: readonly Slot[]): Json {
+  switch (rng.below(9)) {
     case 0:
-      return copy(valueAt(dice.of(all)))
+      return copy(valueAt(rng.pick(allSlots)))
     case 1:
-      return dice.of([null, true, false, [], {}, '', 0, [[]], [null], 'n1', 'c1', '@leader'])
+      return rng.pick([null, true, false, [], {}, '', 0, [[]], [null], 'n1', 'c1', '@leader'])
     case 2:
-      return dice.of(numbers)
+      return rng.pick(edgeNumbers)
     case 3: {
       let nested: Json = copy(value) ?? null
-      for (let depth = dice.of([1, 3, 20, 60, 70, 3000]); depth > 0; depth--)
-        nested = dice.oneIn(2) ? [nested] : { a: nested }
+      for (let depth = rng.pick([1, 3, 20, 60, 70, 3000]); depth > 0; depth--)
+        nested = rng.oneIn(2) ? [nested] : { a: nested }
       return nested
     }
     default:
       break
   }
   if (typeof value === 'number') {
-    return dice.of([...numbers, value * 10, value * 1000, value / 1000, -value, value + 1, value + 0.0001])
+    return rng.pick([...edgeNumbers, value * 10, value * 1000, value / 1000, -value, value + 1, value + 0.0001])
   }
   if (typeof value === 'string') {
-    const more = longText(dice)
-    return dice.of([more, more, value + more, more + value, value.repeat(often(value, dice.of([2, 50, 2000])))])
+    const more = longText(rng)
+    return rng.pick([more, more, value + more, more + value, value.repeat(capRepeats(value, rng.pick([2, 50, 2000])))])
   }
   if (Array.isArray(value)) {
-    if (value.length === 0) return Array.from({ length: dice.of(times) / 10 }, () => dice.of(numbers))
-    const one = dice.of(value)
-    const count = often(one, dice.of([1, 10, 100, 500, 2000, 20_000]))
-    const more = Array.from({ length: count }, (_, i) => numbered(copy(one), i))
-    return dice.oneIn(4) ? value.slice(1) : dice.oneIn(2) ? [...value, ...more] : more
+    if (value.length === 0) return Array.from({ length: rng.pick(repeatCounts) / 10 }, () => rng.pick(edgeNumbers))
+    const item = rng.pick(value)
+    const count = capRepeats(item, rng.pick([1, 10, 100, 500, 2000, 20_000]))
+    const more = Array.from({ length: count }, (_, i) => withUniqueId(copy(item), i))
+    return rng.oneIn(4) ? value.slice(1) : rng.oneIn(2) ? [...value, ...more] : more
   }
   if (typeof value === 'object' && value !== null) {
     const fields = value as Record<string, Json>
-    const [one] = Object.values(fields)
-    const into = { ...fields }
-    for (let i = often(one, dice.of([1, 1, 1, 100, 5000])); i > 0; i--) {
-      const key = i === 1 ? dice.of([...names, ...all.slice(0, 50).map((each) => `${each.key}`)]) : `k${i}`
-      put({ holder: into, key }, copy(one) ?? 1)
+    const [sample] = Object.values(fields)
+    const extended = { ...fields }
+    for (let i = capRepeats(sample, rng.pick([1, 1, 1, 100, 5000])); i > 0; i--) {
+      const key =
+        i === 1 ? rng.pick([...specialKeys, ...allSlots.slice(0, 50).map((known) => `${known.key}`)]) : `k${i}`
+      put({ parent: extended, key }, copy(sample) ?? 1)
     }
-    return into
+    return extended
   }
-  return copy(valueAt(place))
+  return copy(valueAt(slot))
 }
 
-/** Ids that differ, and times that follow each other: else most of it would be refused at once. */
-function numbered(value: Json, i: number): Json {
+/** Appends `i` to the `id` and `name` of a copy, so that validation does not reject it as a duplicate. */
+function withUniqueId(value: Json, i: number): Json {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
   const fields = value as Record<string, Json>
   return {
@@ -121,82 +122,88 @@ function numbered(value: Json, i: number): Json {
   }
 }
 
-/** Of a few places, what stands there becomes something else. `others`: good ones that it may be crossed with. */
-export function changed(value: Json, dice: Dice, others: readonly Json[] = [], changes = 1 + dice.below(3)): Json {
+/** Returns a copy of `value` with `changes` random mutations. Some splice in values from `corpus`. */
+export function mutateJson(value: Json, rng: FuzzRng, corpus: readonly Json[] = [], changes = 1 + rng.below(3)): Json {
   const root = { value: copy(value) }
   for (let count = changes; count > 0; count--) {
-    const all = placesIn(root)
-    // Few places are at the top, where there is most to be done.
-    const near = all.filter(({ holder }) => holder === root.value)
-    const place = dice.of(dice.oneIn(3) && near.length > 0 ? near : all)
-    if (dice.oneIn(12) && !Array.isArray(place.holder)) {
-      delete place.holder[place.key]
-    } else if (dice.oneIn(10) && others.length > 0) {
-      const from = placesIn(dice.of(others)).filter(({ key }) => key === place.key)
-      if (from.length > 0) put(place, copy(valueAt(dice.of(from))))
-    } else put(place, other(valueAt(place), dice, place, all))
+    const allSlots = listSlots(root)
+    // Favor top-level fields: there are few of them, but they have the most effect.
+    const topLevel = allSlots.filter(({ parent }) => parent === root.value)
+    const slot = rng.pick(rng.oneIn(3) && topLevel.length > 0 ? topLevel : allSlots)
+    if (rng.oneIn(12) && !Array.isArray(slot.parent)) {
+      delete slot.parent[slot.key]
+    } else if (rng.oneIn(10) && corpus.length > 0) {
+      const from = listSlots(rng.pick(corpus)).filter(({ key }) => key === slot.key)
+      if (from.length > 0) put(slot, copy(valueAt(rng.pick(from))))
+    } else put(slot, randomReplacement(valueAt(slot), rng, slot, allSlots))
   }
   return root.value
 }
 
-/** Mostly what is refused at once finds nothing: here only changes stay that nobody refuses. */
-export function accepted(value: Json, dice: Dice, others: readonly Json[], check: (value: Json) => void): Json {
-  let now = value
-  for (let tries = dice.of([6, 20, 40]); tries > 0; tries--) {
-    const next = changed(now, dice, others, 1)
+/** Mutates `value` repeatedly, keeping only mutations that pass `check`, to reach the code behind validation. */
+export function mutateValidJson(
+  value: Json,
+  rng: FuzzRng,
+  corpus: readonly Json[],
+  check: (value: Json) => void,
+): Json {
+  let current = value
+  for (let tries = rng.pick([6, 20, 40]); tries > 0; tries--) {
+    const next = mutateJson(current, rng, corpus, 1)
     try {
-      if (JSON.stringify(next).length > LONGEST) continue
+      if (JSON.stringify(next).length > MAX_LENGTH) continue
       check(next)
-      now = next
+      current = next
     } catch {
-      // Another one.
+      // Rejected: try another mutation.
     }
   }
-  return now
+  return current
 }
 
-/** A text that was cut, or in which something came into the place of something else. */
-export function changedText(text: string, dice: Dice, others: readonly string[] = []): string {
-  let now = text
-  for (let count = 1 + dice.below(3); count > 0; count--) {
-    const at = dice.below(now.length + 1)
-    const to = Math.min(now.length, at + dice.of([0, 1, 1, 5, 30, 300]))
-    const lines = now.split('\n')
-    const line = dice.below(lines.length)
-    switch (dice.below(8)) {
+/** Returns `text` after one to three random truncations, deletions, insertions or repetitions. */
+export function mutateText(text: string, rng: FuzzRng, corpus: readonly string[] = []): string {
+  let current = text
+  for (let count = 1 + rng.below(3); count > 0; count--) {
+    const at = rng.below(current.length + 1)
+    const to = Math.min(current.length, at + rng.pick([0, 1, 1, 5, 30, 300]))
+    const lines = current.split('\n')
+    const line = rng.below(lines.length)
+    switch (rng.below(8)) {
       case 0:
-        now = now.slice(0, at)
+        current = current.slice(0, at)
         break
       case 1:
-        now = now.slice(0, at) + now.slice(to)
+        current = current.slice(0, at) + current.slice(to)
         break
       case 2:
-        now = now.slice(0, at) + longText(dice) + now.slice(to)
+        current = current.slice(0, at) + longText(rng) + current.slice(to)
         break
       case 3:
-        now = now.slice(0, at) + now.slice(at, to).repeat(dice.of([2, 10, 1000, 10_000])) + now.slice(to)
+        current =
+          current.slice(0, at) + current.slice(at, to).repeat(rng.pick([2, 10, 1000, 10_000])) + current.slice(to)
         break
       case 4:
-        now = lines
-          .toSpliced(line, 0, ...Array.from({ length: dice.of([1, 100, 5000]) }, () => lines[line] ?? ''))
+        current = lines
+          .toSpliced(line, 0, ...Array.from({ length: rng.pick([1, 100, 5000]) }, () => lines[line] ?? ''))
           .join('\n')
         break
       case 5:
-        now = lines.toSpliced(line, 1).join('\n')
+        current = lines.toSpliced(line, 1).join('\n')
         break
       case 6:
-        // Digits are what most patterns are about.
-        now = now.replace(/\d+/g, (digits, place: number) =>
-          place >= at ? dice.of(['0', '-1', '1e9', '9'.repeat(dice.of([3, 17, 400, 50_000])), digits]) : digits,
+        // Replace digits, because most parsers match on them.
+        current = current.replace(/\d+/g, (digits, offset: number) =>
+          offset >= at ? rng.pick(['0', '-1', '1e9', '9'.repeat(rng.pick([3, 17, 400, 50_000])), digits]) : digits,
         )
-        if (now.length > 4_000_000) now = now.slice(0, 4_000_000)
+        if (current.length > 4_000_000) current = current.slice(0, 4_000_000)
         break
       default: {
-        const more = dice.of(others.length > 0 ? others : [text])
-        now = now.slice(0, at) + more.slice(dice.below(more.length))
+        const more = rng.pick(corpus.length > 0 ? corpus : [text])
+        current = current.slice(0, at) + more.slice(rng.below(more.length))
       }
     }
-    if (now.length > 8_000_000) now = now.slice(0, 8_000_000)
+    if (current.length > 8_000_000) current = current.slice(0, 8_000_000)
   }
-  return now
+  return current
 }

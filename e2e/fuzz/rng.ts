@@ -1,24 +1,24 @@
 import { createMulberry32 } from '../../src/core/checkers/linearizability/testing/synthetic-histories.ts'
 
-/** The same throws for the same seed: what was found can be made again. */
-export class Dice {
+/** A seeded random number generator, so that fuzzer findings can be reproduced. */
+export class FuzzRng {
   private readonly draw: () => number
 
   constructor(seed: number) {
     this.draw = createMulberry32(seed)
   }
 
-  /** From 0 up to, and not with, `sides`. */
-  below(sides: number): number {
-    return Math.floor(this.draw() * sides)
+  /** Returns an integer in `[0, limit)`. */
+  below(limit: number): number {
+    return Math.floor(this.draw() * limit)
   }
 
-  /** Once in so many times. */
+  /** Returns true with probability `1 / times`. */
   oneIn(times: number): boolean {
     return this.below(times) === 0
   }
 
-  of<T>(choices: readonly [T, ...T[]] | readonly T[]): T {
+  pick<T>(choices: readonly [T, ...T[]] | readonly T[]): T {
     return choices[this.below(choices.length)] as T
   }
 }

@@ -10,11 +10,11 @@ import parcels from '../../src/runtime/share-link/parcels.json' with { type: 'js
 import traces from '../../src/runtime/share-link/traces.json' with { type: 'json' }
 import { Run } from '../../src/runtime/run.ts'
 
-/** What opens as it should: strangers begin with that. */
+/** Valid inputs that the fuzzer mutates. */
 
-const catalogue: readonly Scenario[] = await Promise.all(scenarioIds.map(loadScenario))
+const presets: readonly Scenario[] = await Promise.all(scenarioIds.map(loadScenario))
 
-/** Small ones of one's own come to more places than the catalogue's, which are mostly words. */
+/** A small scenario. Mutating it reaches more code than mutating a built-in one, which is mostly prose. */
 const small: Scenario = {
   v: 1,
   id: 'mine',
@@ -62,20 +62,20 @@ const small: Scenario = {
   ],
   expect: [],
 }
-export const scenarios: readonly Scenario[] = [
+export const seedScenarios: readonly Scenario[] = [
   ...Array.from({ length: 20 }, (_, i) => {
-    const protocol = catalogue[i * 2]?.protocol ?? 'raft'
+    const protocol = presets[i * 2]?.protocol ?? 'raft'
     return { ...small, ...(i > 9 && { protocol, stops: [], script: small.script.slice(0, 3) }) }
   }),
-  ...catalogue,
+  ...presets,
 ]
 
-export const documents: readonly unknown[] = [...corpus, ...parcels.runs].map(({ document }) => document)
-export const links: readonly string[] = [...corpus, ...parcels.runs, ...parcels.lectures, ...traces].map(
+export const seedDocuments: readonly unknown[] = [...corpus, ...parcels.runs].map(({ document }) => document)
+export const seedLinks: readonly string[] = [...corpus, ...parcels.runs, ...parcels.lectures, ...traces].map(
   ({ link }) => link,
 )
-export const lectures: readonly unknown[] = parcels.lectures.map(({ lecture }) => lecture)
-export const clocked: readonly unknown[] = traces.map(({ trace }) => trace)
+export const seedLectures: readonly unknown[] = parcels.lectures.map(({ lecture }) => lecture)
+export const seedTraces: readonly unknown[] = traces.map(({ trace }) => trace)
 
 const jepsen = `INFO  jepsen.util - 0\t:invoke\t:cas\t[1 2]
 INFO  jepsen.util - :nemesis\t:info\t:start\tnil
@@ -85,7 +85,7 @@ INFO  jepsen.util - 1\t:info\t:read\t:timed-out`
 const transactions = `[{:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:append "y" 1]], :time 5}
  #op {:process 0, :type :ok, :f :txn, :value [[:r :x [1]] [:append "y" 1]], :time 6} ; done
  {:process :nemesis :type :info :f :stop :value {:n1 #{2/3 1.5M}}}]`
-const several = `{"id":"a","model":"kv","initial":"","ops":[{"p":1,"f":"append","k":"x","call":2,"ret":4,"status":"ok","v":"a"}]}
+const jsonLines = `{"id":"a","model":"kv","initial":"","ops":[{"p":1,"f":"append","k":"x","call":2,"ret":4,"status":"ok","v":"a"}]}
 {"ops":[{"p":0,"f":"txn","call":1,"v":[["w","x",[1,true]]]}],"faults":[{"text":"cut","fromMs":1}]}`
 const porcupine = [
   {
@@ -106,12 +106,12 @@ shop {"shop":2}
 asks for "seven" of {"them":7}
 depot {"depot":2, "shop":2}
 hears it`
-const pattern = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)
+const logWithPattern = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)
 
 ${govector}`
-const stacked = `=== one ===\n${govector}\n=== two ===\n${govector}`
+const multiRunLog = `=== one ===\n${govector}\n=== two ===\n${govector}`
 
-async function recorded(id: string): Promise<readonly string[]> {
+async function exportRun(id: string): Promise<readonly string[]> {
   const scenario = await loadScenario(id)
   const protocol = await loadProtocolFor(scenario)
   const { timeline, plan } = Run.create({ ...scenario, endMs: Math.min(scenario.endMs, 6000) }, protocol)
@@ -120,15 +120,15 @@ async function recorded(id: string): Promise<readonly string[]> {
   return [writeEdnHistory(history), writeJsonHistory(history, id), formatShiVizLog({ plan, trace: timeline.trace })]
 }
 
-/** In every form that can be read. */
-export const histories: readonly string[] = [
+/** Sample histories and logs in every supported format. */
+export const seedHistories: readonly string[] = [
   jepsen,
   transactions,
-  several,
-  porcupine.map((each) => JSON.stringify(each)).join('\n'),
+  jsonLines,
+  porcupine.map((operation) => JSON.stringify(operation)).join('\n'),
   JSON.stringify(porcupine),
   govector,
-  pattern,
-  stacked,
-  ...(await Promise.all(['E3', 'E1', 'F1'].map(recorded))).flat(),
+  logWithPattern,
+  multiRunLog,
+  ...(await Promise.all(['E3', 'E1', 'F1'].map(exportRun))).flat(),
 ]

@@ -1,21 +1,21 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import { drawer, openDrawer } from './page.ts'
+import { drawer, openDrawer } from './app-shell.ts'
 
-/** Where a scenario is built by hand or written as text. */
+/** Page object for the scenario builder, which has a visual editor and a text editor. */
 
 export const builder = (page: Page): Locator => drawer(page, 'Build your own')
-export const built = (page: Page, name: string): Locator =>
+export const builderNode = (page: Page, name: string): Locator =>
   builder(page).getByRole('button', { name: new RegExp(`^${name}\\b`) })
-export const builtLink = (page: Page, a: string, b: string): Locator =>
+export const builderLink = (page: Page, a: string, b: string): Locator =>
   builder(page).getByRole('button', { name: new RegExp(`^Link ${a} – ${b}`) })
-export const pressBuilder = (page: Page, name: string | RegExp): Promise<void> =>
+export const clickBuilderButton = (page: Page, name: string | RegExp): Promise<void> =>
   builder(page).getByRole('button', { name, exact: true }).click()
 export const scenarioText = (page: Page): Locator =>
   builder(page).getByRole('textbox', { name: 'The scenario as text' })
 
-export async function openBuilder(page: Page, how: 'By hand' | 'As text' = 'By hand'): Promise<void> {
+export async function openBuilder(page: Page, mode: 'By hand' | 'As text' = 'By hand'): Promise<void> {
   await openDrawer(page, 'Library')
   await page.getByRole('button', { name: 'Build your own …' }).click()
-  await builder(page).getByRole('tab', { name: how }).click()
-  await expect(how === 'By hand' ? built(page, 'S1') : scenarioText(page)).toBeVisible()
+  await builder(page).getByRole('tab', { name: mode }).click()
+  await expect(mode === 'By hand' ? builderNode(page, 'S1') : scenarioText(page)).toBeVisible()
 }

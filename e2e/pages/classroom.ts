@@ -2,35 +2,34 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { expect, test as base, type Locator, type Page } from '@playwright/test'
 import { root } from '../../scripts/process.mjs'
-import { freePort } from '../freePort.ts'
-import { choose } from './presentation.ts'
+import { findFreePort } from '../free-port.ts'
+import { choosePresentationAction } from './presentation.ts'
 
-/** A room: the laptop that serves it, the wall, and the phones. */
+/** Page object and server fixture for live classroom voting. */
 
-/** The laptop's name in the hall's network. A page from there is no secure context, as none on plain http:// is. */
-const LAPTOP = 'laptop.test'
+/** A fake LAN hostname. Unlike localhost it is not a secure context, which matches a real classroom on HTTP. */
+const LAN_HOSTNAME = 'laptop.test'
 
-interface Laptop {
-  /** As the lecturer opens it. */
-  readonly local: string
-  readonly forPhones: string
-  readonly broker: string
+interface ClassroomServer {
+  readonly localUrl: string
+  readonly lanUrl: string
+  readonly brokerUrl: string
   kill(): Promise<void>
   start(): Promise<void>
 }
 
-/** What `npm start -- --classroom` serves, in a process that can be killed. It listens on this machine alone. */
-async function laptopAt(port: number): Promise<Laptop> {
+/** Starts the server of `npm start -- --classroom` on localhost, in a child process that tests can kill. */
+async function startClassroomServer(port: number): Promise<ClassroomServer> {
   const program = `import { createClassroomServer } from './scripts/classroom-server.mjs'
     import { listen } from './scripts/server.mjs'
-    await listen(await createClassroomServer({ address: '${LAPTOP}' }), { port: ${port}, host: '127.0.0.1' })
+    await listen(await createClassroomServer({ address: '${LAN_HOSTNAME}' }), { port: ${port}, host: '127.0.0.1' })
     console.log('there')
     process.stdin.resume().on('end', () => process.exit())`
   let child: ReturnType<typeof spawn> | undefined
-  const laptop: Laptop = {
-    local: `http://127.0.0.1:${port}/`,
-    forPhones: `http://${LAPTOP}:${port}/`,
-    broker: `ws://127.0.0.1:${port}/room`,
+  const classroom: ClassroomServer = {
+    localUrl: `http://127.0.0.1:${port}/`,
+    lanUrl: `http://${LAN_HOSTNAME}:${port}/`,
+    brokerUrl: `ws://127.0.0.1:${port}/room`,
     start: async () => {
       const started = spawn(process.execPath, ['--input-type=module', '-e', program], {
         cwd: root,
@@ -43,46 +42,47 @@ async function laptopAt(port: number): Promise<Laptop> {
       if (child?.kill('SIGKILL')) await once(child, 'exit')
     },
   }
-  await laptop.start()
-  return laptop
+  await classroom.start()
+  return classroom
 }
 
-export const test = base.extend<{ served: Laptop }>({
+export const test = base.extend<{ server: ClassroomServer }>({
   launchOptions: [
-    ({ launchOptions }, go) => {
-      const named = [`--host-resolver-rules=MAP ${LAPTOP} 127.0.0.1`, '--no-proxy-server']
-      return go({ ...launchOptions, args: [...(launchOptions.args ?? []), ...named] })
+    ({ launchOptions }, use) => {
+      const resolverArgs = [`--host-resolver-rules=MAP ${LAN_HOSTNAME} 127.0.0.1`, '--no-proxy-server']
+      return use({ ...launchOptions, args: [...(launchOptions.args ?? []), ...resolverArgs] })
     },
     { scope: 'worker' },
   ],
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads from the pattern what a fixture needs
-  served: async ({}, go) => {
-    const laptop = await laptopAt(await freePort())
-    await go(laptop)
-    await laptop.kill()
+  // oxlint-disable-next-line no-empty-pattern -- Playwright infers fixture dependencies from the destructuring pattern
+  server: async ({}, use) => {
+    const classroom = await startClassroomServer(await findFreePort())
+    await use(classroom)
+    await classroom.kill()
   },
 })
 
-export const wall = (lecturer: Page): Locator => lecturer.getByRole('complementary', { name: 'The room' })
-export const bars = (page: Page | Locator): Locator =>
+export const roomStatus = (lecturer: Page): Locator => lecturer.getByRole('complementary', { name: 'The room' })
+export const voteBars = (page: Page | Locator): Locator =>
   page.getByRole('list', { name: 'What the hall answered' }).first().getByRole('listitem')
-export const room = (phone: Page): Locator => phone.getByRole('dialog', { name: 'The lecture’s room' })
-export const inRoom = (phone: Page, name: string | RegExp): Locator => room(phone).getByRole('button', { name })
+export const roomDialog = (phone: Page): Locator => phone.getByRole('dialog', { name: 'The lecture’s room' })
+export const roomButton = (phone: Page, name: string | RegExp): Locator =>
+  roomDialog(phone).getByRole('button', { name })
 
-/** In presentation. */
+/** Opens the live voting panel. The page must be in presentation mode. */
 export async function openRoomPanel(lecturer: Page): Promise<Locator> {
-  await choose(lecturer, 'Let the hall take part')
+  await choosePresentationAction(lecturer, 'Let the hall take part')
   return lecturer.getByRole('dialog', { name: 'The hall takes part' })
 }
 
-/** Gives its four letters. */
+/** Opens a room and returns its four-letter code. */
 export async function openRoom(lecturer: Page): Promise<string> {
   await (await openRoomPanel(lecturer)).getByRole('button', { name: 'Open a room' }).click()
-  await expect(wall(lecturer)).toContainText('0 phones are here')
-  return (await wall(lecturer).locator('.wall-code > [aria-hidden]').textContent()) ?? ''
+  await expect(roomStatus(lecturer)).toContainText('0 phones are here')
+  return (await roomStatus(lecturer).locator('.wall-code > [aria-hidden]').textContent()) ?? ''
 }
 
-export async function typeCode(phone: Page, code: string): Promise<void> {
-  await room(phone).getByLabel('The code on the wall').fill(code)
-  await inRoom(phone, 'Join').click()
+export async function joinRoom(phone: Page, code: string): Promise<void> {
+  await roomDialog(phone).getByLabel('The code on the wall').fill(code)
+  await roomButton(phone, 'Join').click()
 }

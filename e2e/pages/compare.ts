@@ -1,22 +1,19 @@
 import type { Locator, Page } from '@playwright/test'
 
-/** Two runs under one playhead. */
-
-export const side = (page: Page, run: string): Locator => page.getByRole('region', { name: run, exact: true })
-export const sides = (page: Page): Locator => page.locator('.compare-side')
-export const price = (page: Page): Locator => page.getByRole('region', { name: 'The price of the fix' })
-export const done = (page: Page): Locator => page.getByRole('button', { name: 'Done' }).first()
-/** What they were given, where they stand, and what was measured of each. */
-export const detail = (page: Page): Locator => page.getByRole('dialog', { name: 'In detail' })
-export const inDetail = (page: Page): Promise<void> => page.getByRole('button', { name: 'In detail' }).click()
-/** Of the table that has a column for each. */
-export const comparison = (page: Page, name: string): Locator =>
-  detail(page)
+export const comparePane = (page: Page, run: string): Locator => page.getByRole('region', { name: run, exact: true })
+export const comparePanes = (page: Page): Locator => page.locator('.compare-side')
+export const fixCost = (page: Page): Locator => page.getByRole('region', { name: 'The price of the fix' })
+export const doneButton = (page: Page): Locator => page.getByRole('button', { name: 'Done' }).first()
+export const detailDialog = (page: Page): Locator => page.getByRole('dialog', { name: 'In detail' })
+export const openDetailDialog = (page: Page): Promise<void> => page.getByRole('button', { name: 'In detail' }).click()
+/** Returns the cells of a row in the comparison table, one per run. */
+export const comparisonCells = (page: Page, name: string): Locator =>
+  detailDialog(page)
     .getByRole('row')
     .filter({ has: page.getByRole('rowheader', { name }) })
     .getByRole('cell')
-/** By a link, or what stands behind its #. */
-export async function openBeside(page: Page, link: string): Promise<void> {
-  await detail(page).getByLabel('Link or code').fill(link)
-  await detail(page).getByRole('button', { name: 'Open it beside' }).click()
+/** Opens a second run next to the current one. `link` is a full URL or just its fragment. */
+export async function compareWithLink(page: Page, link: string): Promise<void> {
+  await detailDialog(page).getByLabel('Link or code').fill(link)
+  await detailDialog(page).getByRole('button', { name: 'Open it beside' }).click()
 }

@@ -1,25 +1,25 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { openScenario } from './library.ts'
-import { heading, open, toast } from './page.ts'
-import { inspector, unfold } from './inspector.ts'
-import { kill, restart } from './stage.ts'
-import { seek } from './time.ts'
+import { heading, openApp, toast } from './app-shell.ts'
+import { inspector, expandSection } from './inspector.ts'
+import { killNode, restartNode } from './stage.ts'
+import { seek } from './playback.ts'
 
-/** A demo of three stops, prepared on the page: two faults, a question, a note, and a title. */
+/** Page object for editing stops, and a sample demo built with it. */
 
 export const demoTitle = 'Two deaths on a Tuesday'
 export const demoNote = 'Ask for a show of hands.'
 
-export const stops = (page: Page): Locator =>
+export const stopItems = (page: Page): Locator =>
   inspector(page)
     .getByRole('listitem')
     .filter({ has: page.getByText(/^Stop \d$/) })
-export const stopAct = (page: Page, name: string): Locator => inspector(page).getByRole('button', { name, exact: true })
+export const stopActionButton = (page: Page, name: string): Locator =>
+  inspector(page).getByRole('button', { name, exact: true })
 export const stopForm = (page: Page): Locator => inspector(page).getByRole('form', { name: /^A new stop at/ })
-/** Beside what was just told of it. */
 export const undoStop = (page: Page): Promise<void> => toast(page).getByRole('button', { name: 'Undo' }).click()
 
-interface Written {
+interface StopFields {
   readonly say: string
   readonly ask?: string
   readonly answers?: readonly string[]
@@ -27,34 +27,34 @@ interface Written {
   readonly note?: string
 }
 
-async function add(page: Page, { say, ask, answers = [], right, note: own }: Written): Promise<void> {
-  await stopAct(page, 'Add a stop here').click()
+async function addStop(page: Page, { say, ask, answers = [], right, note: noteText }: StopFields): Promise<void> {
+  await stopActionButton(page, 'Add a stop here').click()
   await stopForm(page).getByLabel('What is said').fill(say)
   if (ask !== undefined) await stopForm(page).getByLabel('Question').fill(ask)
-  for (const [place, answer] of answers.entries()) {
+  for (const [index, answer] of answers.entries()) {
     await stopForm(page)
-      .getByLabel(`Answer ${'ABCD'.charAt(place)}`, { exact: true })
+      .getByLabel(`Answer ${'ABCD'.charAt(index)}`, { exact: true })
       .fill(answer)
   }
   if (right !== undefined) await stopForm(page).getByLabel(`Answer ${right} is right`).check()
-  if (own !== undefined) await stopForm(page).getByLabel('Note for yourself').fill(own)
+  if (noteText !== undefined) await stopForm(page).getByLabel('Note for yourself').fill(noteText)
   await stopForm(page).getByRole('button', { name: 'Add the stop' }).click()
 }
 
-/** The faults live, three stops, two of them the other way round, and a title. */
-export async function prepare(page: Page): Promise<void> {
-  await open(page)
+/** Builds the demo: crashes and restarts S2, adds three stops, swaps the first two, and sets the title. */
+export async function prepareDemo(page: Page): Promise<void> {
+  await openApp(page)
   await openScenario(page, 'The spare master')
-  await unfold(page, 'Script', 'Where it stops')
-  await expect(stops(page)).toHaveCount(2)
-  await stopAct(page, 'Delete stop 2').click()
-  await stopAct(page, 'Delete stop 1').click()
+  await expandSection(page, 'Script', 'Where it stops')
+  await expect(stopItems(page)).toHaveCount(2)
+  await stopActionButton(page, 'Delete stop 2').click()
+  await stopActionButton(page, 'Delete stop 1').click()
   await seek(page, 0.1)
-  await kill(page, 'S2')
-  await add(page, { say: 'Nobody has noticed.' })
+  await killNode(page, 'S2')
+  await addStop(page, { say: 'Nobody has noticed.' })
   await seek(page, 0.2)
-  await restart(page, 'S2')
-  await add(page, {
+  await restartNode(page, 'S2')
+  await addStop(page, {
     say: 'The spare has died.',
     ask: 'Who notices?',
     answers: ['Nobody', 'Ana'],
@@ -62,16 +62,16 @@ export async function prepare(page: Page): Promise<void> {
     note: demoNote,
   })
   await seek(page, 0.6)
-  await add(page, { say: 'This is what is left.' })
-  await stopAct(page, 'Say stop 2 earlier, in the place of the one before').click()
+  await addStop(page, { say: 'This is what is left.' })
+  await stopActionButton(page, 'Say stop 2 earlier, in the place of the one before').click()
   await inspector(page).getByLabel('Title').fill(demoTitle)
   await page.keyboard.press('Enter')
 }
 
-export async function expectTheDemo(page: Page): Promise<void> {
+export async function expectDemo(page: Page): Promise<void> {
   await expect(heading(page)).toHaveText(demoTitle)
-  await unfold(page, 'Script', 'Where it stops')
-  await expect(stops(page)).toHaveText([
+  await expandSection(page, 'Script', 'Where it stops')
+  await expect(stopItems(page)).toHaveText([
     /^Stop 1.*asks.*with a note.*The spare has died/,
     /^Stop 2.*Nobody has noticed/,
     /^Stop 3.*This is what is left/,

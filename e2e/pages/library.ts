@@ -1,37 +1,37 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import { drawer, heading, openDrawer } from './page.ts'
+import { drawer, heading, openDrawer } from './app-shell.ts'
 
 export const library = (page: Page): Locator => drawer(page, 'Library')
-export const titles = (page: Page): Locator => library(page).getByRole('heading', { level: 3 })
-/** One on each card. */
-export const smallPictures = (page: Page): Locator => library(page).locator('li:has(h3) svg.small-picture:has(.node)')
-export const search = (page: Page): Locator => library(page).getByRole('searchbox', { name: 'Search' })
+export const scenarioTitles = (page: Page): Locator => library(page).getByRole('heading', { level: 3 })
+export const thumbnails = (page: Page): Locator => library(page).locator('li:has(h3) svg.small-picture:has(.node)')
+export const searchBox = (page: Page): Locator => library(page).getByRole('searchbox', { name: 'Search' })
 export const scenarioEntry = (page: Page, title: string): Locator =>
   library(page)
     .getByRole('listitem')
     .filter({ has: page.getByRole('heading', { name: title }) })
-/** Its other runs, its sources, where it is taught. */
-export const moreOn = (page: Page, title: string): Locator =>
+/** The button that expands a scenario card to show its variants, sources and lessons. */
+export const moreButton = (page: Page, title: string): Locator =>
   library(page).getByRole('button', { name: `More on ${title}` })
 
 export async function openScenario(page: Page, title: string): Promise<void> {
   await openDrawer(page, 'Library')
-  await titles(page).getByRole('button', { name: title, exact: true }).click()
+  await scenarioTitles(page).getByRole('button', { name: title, exact: true }).click()
   await expect(heading(page)).toHaveText(title)
   await expect(library(page)).toHaveCount(0)
 }
 
-/** A history, to be checked; it takes the run's place for a while. */
-export async function checkFile(
+/** Opens a history file in the checker view, which temporarily replaces the run. */
+export async function openHistoryFile(
   page: Page,
   file: string | { name: string; mimeType: string; buffer: Buffer },
 ): Promise<void> {
   await openDrawer(page, 'Library')
   await page.getByLabel('History file').setInputFiles(file)
 }
-export const checkView = (page: Page): Locator => page.getByRole('dialog', { name: /^Check of/ })
-/** A log with vector clocks. */
+export const checkerView = (page: Page): Locator => page.getByRole('dialog', { name: /^Check of/ })
+/** The viewer for a log with vector clocks. */
 export const traceView = (page: Page): Locator => page.getByRole('dialog', { name: /^Trace of/ })
-export const checkVerdict = (page: Page): Locator => checkView(page).getByRole('heading', { level: 2 }).first()
-/** Where the file has several. */
-export const histories = (page: Page): Locator => checkView(page).getByRole('region', { name: 'Histories of the file' })
+export const checkerVerdict = (page: Page): Locator => checkerView(page).getByRole('heading', { level: 2 }).first()
+/** The list of histories, shown when the file contains more than one. */
+export const historyList = (page: Page): Locator =>
+  checkerView(page).getByRole('region', { name: 'Histories of the file' })

@@ -1,25 +1,23 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Download, type Locator, type Page } from '@playwright/test'
-import { drawer, notice, openDrawer, toast } from './page.ts'
-import { runs, timeButton } from './time.ts'
-
-/** What leaves the page, and what is kept of it in this browser. */
+import { drawer, notice, openDrawer, toast } from './app-shell.ts'
+import { openRunList, timeButton } from './playback.ts'
 
 export const linkField = (page: Page): Locator =>
   drawer(page, 'Share').getByRole('textbox', { name: 'Link', exact: true })
 export const runChecksum = (page: Page): Locator => page.getByLabel('Run checksum')
 export const embedCode = (page: Page): Locator => page.getByRole('textbox', { name: 'Code to embed' })
 
-/** The link that the page offers for what it shows, from # on, and the run's four characters. */
-export async function shared(page: Page): Promise<{ link: string; checksum: string }> {
+/** Returns the fragment of the share link (including `#`) and the four-character run checksum. */
+export async function getShareLink(page: Page): Promise<{ link: string; checksum: string }> {
   await openDrawer(page, 'Share')
-  const address = await linkField(page).inputValue()
-  const characters = await runChecksum(page).textContent()
+  const url = await linkField(page).inputValue()
+  const checksum = await runChecksum(page).textContent()
   await page.getByRole('button', { name: 'Close Share' }).click()
-  return { link: address.slice(address.indexOf('#')), checksum: characters ?? '' }
+  return { link: url.slice(url.indexOf('#')), checksum: checksum ?? '' }
 }
 
-/** The whole address, by way of the clipboard, which the machine has to allow. */
+/** Copies the share link and returns the full URL. Needs clipboard permissions. */
 export async function copyLink(page: Page): Promise<string> {
   await openDrawer(page, 'Share')
   await drawer(page, 'Share').getByRole('button', { name: 'Copy link' }).click()
@@ -27,18 +25,17 @@ export async function copyLink(page: Page): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText())
 }
 
-/** By a button of the page that says what is saved. */
-export async function save(page: Page, what: string): Promise<Download> {
-  const saving = page.waitForEvent('download')
-  await page.getByRole('button', { name: what, exact: true }).first().click()
-  return saving
+export async function download(page: Page, buttonName: string): Promise<Download> {
+  const pending = page.waitForEvent('download')
+  await page.getByRole('button', { name: buttonName, exact: true }).first().click()
+  return pending
 }
-export const bytesOf = async (file: Download): Promise<Buffer> => readFile(await file.path())
+export const readDownload = async (file: Download): Promise<Buffer> => readFile(await file.path())
 
-/** A moment after a run stands still, it is kept: the address then names what is shown. */
-export const settled = (page: Page): Promise<void> => page.waitForTimeout(900)
+/** Waits out the delay after which a paused run is saved and the URL is updated. */
+export const waitForAutosave = (page: Page): Promise<void> => page.waitForTimeout(900)
 
-export async function openSavedWork(page: Page): Promise<Locator> {
+export async function openSavedWorkPanel(page: Page): Promise<Locator> {
   await openDrawer(page, 'Share')
   await page.getByRole('button', { name: 'Saved work …' }).click()
   const saved = drawer(page, 'Saved work')
@@ -46,35 +43,35 @@ export async function openSavedWork(page: Page): Promise<Locator> {
   return saved
 }
 
-export async function saveAs(page: Page, name: string): Promise<void> {
-  const saved = await openSavedWork(page)
+export async function saveWorkAs(page: Page, name: string): Promise<void> {
+  const saved = await openSavedWorkPanel(page)
   await saved.getByRole('textbox', { name: 'Name', exact: true }).fill(name)
   await saved.getByRole('button', { name: 'Save', exact: true }).click()
   await expect(saved.getByText(`Saved as “${name}”, just now.`)).toBeVisible()
 }
 
-/** The name, or how it begins. */
-export async function openSaved(page: Page, name: string): Promise<void> {
-  const saved = await openSavedWork(page)
+/** Opens the saved work whose name starts with `name`. */
+export async function openSavedByName(page: Page, name: string): Promise<void> {
+  const saved = await openSavedWorkPanel(page)
   await saved.getByRole('button', { name: `Open “${name}` }).click()
 }
 
 export async function openFile(page: Page, path: string): Promise<void> {
-  await openSavedWork(page)
+  await openSavedWorkPanel(page)
   await page.getByLabel('Saved work or scenario file').setInputFiles(path)
 }
 
-/** What the page asks or says is answered, or put away. */
-export const respond = (page: Page, name: string): Promise<void> => notice(page).getByRole('button', { name }).click()
-export const dismiss = (page: Page): Promise<void> => respond(page, 'Dismiss this notice')
+export const clickNoticeButton = (page: Page, name: string): Promise<void> =>
+  notice(page).getByRole('button', { name }).click()
+export const dismissNotice = (page: Page): Promise<void> => clickNoticeButton(page, 'Dismiss this notice')
 
-/** All runs in sight, and which of them is shown. */
-export async function letters(page: Page): Promise<readonly string[]> {
-  const choices = (await runs(page)).getByRole('radio')
-  const read = await choices.evaluateAll((inputs: HTMLInputElement[]) =>
+/** Returns the labels of the listed runs. The current run has the suffix `, shown`. */
+export async function getRunLabels(page: Page): Promise<readonly string[]> {
+  const radios = (await openRunList(page)).getByRole('radio')
+  const labels = await radios.evaluateAll((inputs: HTMLInputElement[]) =>
     inputs.map(({ ariaLabel, checked }) => `${ariaLabel}${checked ? ', shown' : ''}`),
   )
-  // They lie over the stage.
+  // Close the time tools, which cover the stage.
   await timeButton(page).click()
-  return read
+  return labels
 }

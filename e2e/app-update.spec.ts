@@ -1,0 +1,81 @@
+import { expect, test, type Page } from '@playwright/test'
+import { startStaticHost, createUpdatedBuild, type StaticHost } from './static-host.ts'
+import { stopActionButton, stopForm } from './pages/demo.ts'
+import { markVisited, drawerButtons, notice, openDrawer, waitUntilReady } from './pages/app-shell.ts'
+import { clickNoticeButton } from './pages/share.ts'
+import { expandSection } from './pages/inspector.ts'
+import { expectDown, killNode } from './pages/stage.ts'
+import { nextEvent, getPlayheadMs } from './pages/playback.ts'
+
+test.beforeEach(({ context }) => markVisited(context))
+
+/**
+ * The host replaces the build while a page is open, and no service worker has cached the old files (as with plain HTTP
+ * on a local network).
+ */
+test.describe('when the app is updated while open', () => {
+  let host: StaticHost
+  test.beforeEach(async ({ page }) => {
+    host = await startStaticHost()
+    await page.goto(host.url)
+    await waitUntilReady(page)
+  })
+  test.afterEach(() => host.close())
+
+  /** Waits until the chunk that autosave needs has loaded, shortly after startup. */
+  async function waitForAutosaveChunk(page: Page): Promise<void> {
+    const isLoaded = () =>
+      page.evaluate(() =>
+        performance.getEntriesByType('resource').some(({ name }) => /\/serialize-[^/]+\.js$/.test(name)),
+      )
+    await expect.poll(isLoaded).toBe(true)
+  }
+
+  test('asks for a reload, which keeps recent edits and a draft stop @soak', async ({ page }) => {
+    test.slow()
+    await expandSection(page, 'Script', 'Where it stops')
+    await stopActionButton(page, 'Add a stop here').click()
+    await stopForm(page).getByLabel('What is said').fill('Nobody has noticed.')
+    await waitForAutosaveChunk(page)
+    host.serve(createUpdatedBuild())
+    await nextEvent(page, 3)
+    await killNode(page, 'S2')
+    const atMs = await getPlayheadMs(page)
+    await drawerButtons(page).getByText('Library').click()
+    await expect(notice(page)).toContainText('your work is kept')
+    await Promise.all([page.waitForEvent('load'), clickNoticeButton(page, 'Reload')])
+    await waitUntilReady(page)
+    await expectDown(page, 'S2')
+    expect(await getPlayheadMs(page)).toBe(atMs)
+    await expandSection(page, 'Script', 'Where it stops')
+    await expect(stopForm(page).getByLabel('What is said')).toHaveValue('Nobody has noticed.')
+    await openDrawer(page, 'Library')
+  })
+
+  test('two tabs that reload at different times each keep their work @soak', async ({ page, context }) => {
+    test.slow()
+    const other = await context.newPage()
+    await other.goto(host.url)
+    await waitUntilReady(other)
+    await waitForAutosaveChunk(page)
+    await waitForAutosaveChunk(other)
+    host.serve(createUpdatedBuild())
+    for (const [tab, server] of [
+      [page, 'S2'],
+      [other, 'S3'],
+    ] as const) {
+      await tab.bringToFront()
+      await nextEvent(tab, 3)
+      await killNode(tab, server)
+    }
+    await page.bringToFront()
+    await page.reload()
+    await waitUntilReady(page)
+    await expectDown(page, 'S2')
+    await other.bringToFront()
+    await nextEvent(other)
+    await other.reload()
+    await waitUntilReady(other)
+    await expectDown(other, 'S3')
+  })
+})

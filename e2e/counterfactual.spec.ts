@@ -1,0 +1,119 @@
+import { expect, test, type Page } from '@playwright/test'
+import { openScenario } from './pages/library.ts'
+import { laptop, openApp } from './pages/app-shell.ts'
+import { waitForAutosave } from './pages/share.ts'
+import { userEditEffects } from './pages/inspector.ts'
+import { menuItem, expectDown, killNode, messages } from './pages/stage.ts'
+import { answerQuestion, goal, narration } from './pages/narration.ts'
+import { scrubber, nextEvent, nextStop, seek, stepForward, seekToEnd, seekToStart } from './pages/playback.ts'
+
+/** The effect of a user edit, compared with the same run without that edit. */
+
+test.use(laptop)
+
+const runSwitch = (page: Page, run: 'Story' | 'Yours') =>
+  page.getByRole('group', { name: 'Which run is shown' }).getByRole('button', { name: run })
+
+test('describes the effect of an edit after the question, and keeps both runs', async ({ page }) => {
+  await openApp(page)
+  await openScenario(page, 'Safe mode isn’t')
+  // Wait for the new run, because the default scenario is longer.
+  await expect(scrubber(page)).toHaveAttribute('aria-valuemax', '11000')
+  await seek(page, 0.46)
+  await killNode(page, 'S2')
+  await expectDown(page, 'S2')
+  await expect(narration(page)).toContainText('noticed yet')
+  await seekToEnd(page)
+  await expect(narration(page)).toContainText('of Ana’s writes is lost')
+  await expect(narration(page)).toContainText('And without that?')
+  await narration(page).getByRole('button', { name: 'Just show me' }).click()
+  await expect(narration(page)).toContainText('Without that')
+
+  await runSwitch(page, 'Story').click()
+  await expect(narration(page)).not.toContainText('Without that')
+  await runSwitch(page, 'Yours').click()
+  await expect(narration(page)).toContainText('of Ana’s writes is lost')
+
+  // Add an earlier edit. At the end, the effect of each edit is listed.
+  await seek(page, 0.2)
+  await killNode(page, 'S3')
+  await seekToEnd(page)
+  await expect(userEditEffects(page)).toHaveText([/You killed S3\..+Without that/, /You killed S2\..+Without that/])
+})
+
+test('during a goal, every button in the narration stays clickable @whole', async ({ page }) => {
+  await page.addInitScript(() =>
+    localStorage.setItem('faultline.progress', JSON.stringify({ scenarios: {}, telling: 'none' })),
+  )
+  await openApp(page)
+  await openScenario(page, 'The spare master')
+  await seek(page, 1)
+  await killNode(page, 'S2')
+  await seekToEnd(page)
+  await expect(goal(page)).toContainText('The goal does not allow this')
+  for (const button of await narration(page).getByRole('button').all()) await button.click({ trial: true })
+})
+
+const revealOutcome = (page: Page) => narration(page).getByRole('button', { name: 'Just show me' }).click()
+
+test('Charged twice: dropping the first request makes the bank charge once @whole', async ({ page }) => {
+  await openApp(page)
+  await openScenario(page, 'Charged twice')
+  await seekToStart(page)
+  await expect(async () => {
+    await stepForward(page)
+    await expect(messages(page).first()).toBeVisible({ timeout: 500 })
+  }).toPass()
+  await messages(page).first().locator('.body').click({ button: 'right' })
+  await menuItem(page, /^Drop/).click()
+  await expect(narration(page)).toContainText('You dropped a message from Ana to the bank.')
+  await expect(page).toHaveURL(/#/)
+  const urlAfterEdit = page.url()
+  await seekToEnd(page)
+  await revealOutcome(page)
+  await expect(narration(page)).toContainText('once instead of twice')
+
+  // The description survives a reload.
+  await expect(page).not.toHaveURL(urlAfterEdit)
+  await waitForAutosave(page)
+  await page.reload()
+  await expect(narration(page)).toContainText(/You dropped a message from Ana to the bank/)
+  await expect(narration(page)).toContainText(/once instead of twice|And without that\?/)
+})
+
+test('compares the prediction for an edit with its outcome @soak', async ({ page }) => {
+  await openApp(page)
+  await openScenario(page, 'Charged twice')
+  await seek(page, 0.042)
+  await killNode(page, 'Bank')
+  await narration(page).getByRole('button', { name: 'What will happen?' }).click()
+  await answerQuestion(page, 'This breaks: No effect is applied twice')
+  await seekToEnd(page)
+  await revealOutcome(page)
+  await expect(narration(page)).toContainText('It turned out otherwise.')
+})
+
+test('Safe mode isn’t: the narration reflects a crash of S1 at the question @soak', async ({ page }) => {
+  await openApp(page)
+  await openScenario(page, 'Safe mode isn’t')
+  await page.locator('.stage').click({ position: { x: 300, y: 20 } })
+  await nextStop(page)
+  await killNode(page, 'S1')
+  await expect(narration(page)).toContainText('Ana’s x = 52 is out of reach because S1 is down')
+  await seekToEnd(page)
+  await revealOutcome(page)
+  await expect(narration(page)).toContainText('one of Ana’s writes is lost')
+})
+
+test('The spare master: the narration reflects an early crash of S2 @soak', async ({ page }) => {
+  await openApp(page)
+  await openScenario(page, 'The spare master')
+  await seekToStart(page)
+  await nextEvent(page, 3)
+  await killNode(page, 'S2')
+  await expect(narration(page)).toContainText('You killed S2.')
+  await seekToEnd(page)
+  await expect(narration(page)).toContainText('235 acknowledged writes are out of reach because S1 is down')
+  await revealOutcome(page)
+  await expect(narration(page)).toContainText('Without that: five are lost.')
+})

@@ -1,0 +1,174 @@
+import { expect, test, type Locator, type Page } from '@playwright/test'
+import { drawer, openApp } from './pages/app-shell.ts'
+import {
+  deleteButtons,
+  inspector,
+  writeEntry,
+  openTab,
+  rollbackGrid,
+  interventionTimeInput,
+  expandSection,
+} from './pages/inspector.ts'
+import { crack, expectDown, expectUp, pauseNode, healNode, killNode, node, restartNode } from './pages/stage.ts'
+import { answers, skipQuestion, undoButton } from './pages/narration.ts'
+import {
+  nextEvent,
+  nextStop,
+  getPlayheadMs,
+  openRunList,
+  stepForward,
+  stepUntil,
+  seekToEnd,
+  seekToStart,
+} from './pages/playback.ts'
+import { openFaults } from './pages/fault-toolbar.ts'
+
+/** Opens the default scenario and deletes its scripted faults. */
+async function openWithoutFaults(page: Page): Promise<void> {
+  await openApp(page)
+  await openTab(page, 'Script')
+  for (const count of [2, 1]) {
+    await expect(deleteButtons(page)).toHaveCount(count)
+    await deleteButtons(page).first().click()
+  }
+  await expect(deleteButtons(page)).toHaveCount(0)
+  await openTab(page, 'Evidence')
+}
+
+const showsText = (locator: Locator, text: string) => locator.filter({ hasText: text }).isVisible()
+
+const isPrimary = async (page: Page, name: string): Promise<boolean> =>
+  (await node(page, name).getAttribute('aria-label'))?.includes('primary') === true
+
+/** Partitions `names` from the other nodes, using the Faults drawer. */
+async function partition(page: Page, ...names: readonly string[]): Promise<void> {
+  const faults = await openFaults(page)
+  for (const name of names) await faults.getByRole('checkbox', { name }).check()
+  await faults.getByRole('button', { name: 'Apply' }).click()
+  await expect(crack(page)).toBeVisible()
+}
+const closeFaults = (page: Page) => drawer(page, 'Faults').getByRole('button', { name: 'Close Faults' }).click()
+
+test('after a failover and a partition, a stale primary accepts a write that is lost', async ({ page }) => {
+  test.slow()
+  await openWithoutFaults(page)
+  // The winner of the election depends on when S1 crashes. Within this 800 ms window it is S2.
+  while ((await getPlayheadMs(page)) < 2300) await stepForward(page)
+  await expect(writeEntry(page, 'x = 1')).toContainText('on 3 of 3')
+
+  await killNode(page, 'S1')
+  await expectDown(page, 'S1')
+  await stepUntil(page, () => isPrimary(page, 'S2'))
+  await restartNode(page, 'S1')
+
+  await partition(page, 'S2', 'Ben')
+  await closeFaults(page)
+  const write = writeEntry(page, 'x = 7')
+  await stepUntil(page, () => showsText(write, 'at risk'))
+  await expect(write).toContainText('on S2 only')
+  await stepUntil(page, async () => (await isPrimary(page, 'S1')) || isPrimary(page, 'S3'))
+  await expect(node(page, 'S2')).toHaveAccessibleName(/has taken over/)
+
+  await healNode(page, 'S2')
+  await stepUntil(page, () => showsText(write, 'OK, then lost'))
+  await expandSection(page, 'Evidence', 'Entry by entry')
+  await expect(rollbackGrid(page)).toBeVisible()
+})
+
+test('rewinds and undoes a crash, and an edit in the past forks run B @whole', async ({ page }) => {
+  await openWithoutFaults(page)
+  await nextEvent(page)
+  await killNode(page, 'S1')
+  const atMs = await getPlayheadMs(page)
+  await stepForward(page)
+  await page.keyboard.press('ArrowLeft')
+  expect(await getPlayheadMs(page)).toBe(atMs)
+  await page.keyboard.press('ArrowLeft')
+  await expectUp(page, 'S1')
+  await stepForward(page)
+  await expectDown(page, 'S1')
+
+  await openTab(page, 'Script')
+  await expect(inspector(page).getByText('Crash S1')).toBeVisible()
+  await inspector(page).getByRole('button', { name: 'Undo' }).click()
+  await expectUp(page, 'S1')
+  await expect(inspector(page).getByText('Crash S1')).toHaveCount(0)
+  await inspector(page).getByRole('button', { name: 'Redo' }).click()
+  await expectDown(page, 'S1')
+
+  await nextEvent(page, 2)
+  await seekToStart(page)
+  await nextEvent(page)
+  await pauseNode(page, 'S3')
+  await expect(page.getByText('Run B begins here; the others are kept.')).toBeVisible()
+  await expect((await openRunList(page)).getByRole('radio', { name: 'Run B' })).toBeChecked()
+  await expect(node(page, 'S3')).toHaveAccessibleName(/paused/i)
+  await (await openRunList(page)).getByText('Run A').click()
+  await expect(node(page, 'S3')).not.toHaveAccessibleName(/paused/i)
+  await (await openRunList(page)).locator('label').filter({ hasText: 'B' }).click()
+  await expect(node(page, 'S3')).toHaveAccessibleName(/paused/i)
+})
+
+test('the script edits and deletes interventions, and lists mid-run knob changes', async ({ page }) => {
+  await openApp(page)
+  await openTab(page, 'Script')
+  const timeoutInput = inspector(page).getByRole('spinbutton', {
+    name: 'A replica gives up on its primary after',
+  })
+  await timeoutInput.fill('900')
+  await timeoutInput.press('Enter')
+  await openTab(page, 'Script')
+  await expect(interventionTimeInput(page, 'Heal the network')).toHaveValue('8550')
+  await expect(inspector(page).getByText(/^Set /)).toHaveCount(0)
+  await interventionTimeInput(page, 'Heal the network').fill('5000')
+  await interventionTimeInput(page, 'Heal the network').press('Enter')
+  await expect(interventionTimeInput(page, 'Heal the network')).toHaveValue('5000')
+  await inspector(page)
+    .getByRole('button', { name: /^Delete: Partition/ })
+    .click()
+  await expect(inspector(page).getByRole('listitem')).toHaveCount(1)
+
+  await nextEvent(page)
+  await expect(timeoutInput).toHaveValue('900')
+  await timeoutInput.fill('1200')
+  await timeoutInput.press('Enter')
+  await openTab(page, 'Script')
+  await expect(inspector(page).getByText(/^Set “A replica gives up on its primary after” to 1200 ms/)).toBeVisible()
+})
+
+test('partitions with checkboxes and drops a message from the list @whole', async ({ page }) => {
+  await openWithoutFaults(page)
+  await partition(page, 'S1')
+  await drawer(page, 'Faults').getByRole('button', { name: 'Heal the network' }).click()
+  await expect(crack(page)).toBeHidden()
+  await closeFaults(page)
+
+  await expandSection(page, 'Evidence', 'Messages on their way')
+  const drops = inspector(page).getByRole('button', { name: /^Drop/ })
+  for (let events = 0; events < 20 && (await drops.count()) === 0; events++) await stepForward(page)
+  const name = (await drops.first().getAttribute('aria-label')) ?? ''
+  const drop = inspector(page).getByRole('button', { name, exact: true })
+  await drop.click()
+  await expect(drop).toHaveCount(0)
+  await undoButton(page).click()
+  await expect(drop).toHaveCount(1)
+})
+
+test('A8: lists all 84 failure combinations after the question, and plays one @whole', async ({ page }) => {
+  await openApp(page, '?scenario=A8')
+  const combinations = inspector(page).getByRole('radio')
+  await nextStop(page)
+  await expect(answers(page)).toBeVisible()
+  await expect(combinations).toHaveCount(0)
+  await skipQuestion(page)
+  await seekToEnd(page)
+  await expect(combinations).toHaveCount(84)
+  const lostShard = page.locator('.stage .tie[data-missing="true"]')
+  await expect(lostShard).toHaveCount(1)
+  await inspector(page)
+    .getByRole('radio', { name: /^S2, S5 and S8/ })
+    .check()
+  await expectDown(page, 'S8')
+  await expectUp(page, 'S3')
+  await expect(lostShard).toHaveCount(0)
+})

@@ -1,0 +1,83 @@
+import { expect, test, type Page } from '@playwright/test'
+import { loadPreset, presetIds } from './presets.ts'
+import { laptop, openApp, press, toast } from './pages/app-shell.ts'
+import { clickLink, crack, drag, link, getCenter } from './pages/stage.ts'
+import { narration } from './pages/narration.ts'
+import { toolTargets, toolButton } from './pages/fault-toolbar.ts'
+
+/** Tests the Drop, Cut, Kill and Skew tools with the mouse in every scenario. */
+
+test.use({ ...laptop, reducedMotion: 'reduce' })
+
+/** Draws a line from edge to edge of the stage, through the widest gap between two servers. */
+async function drawAcross(page: Page): Promise<void> {
+  const stage = await page.locator('svg.stage').boundingBox()
+  if (!stage) throw new Error('The page has no stage')
+  const servers = await Promise.all((await page.locator('.stage .node .outer').all()).map(getCenter))
+  const gaps = (['x', 'y'] as const).flatMap((axis) => {
+    const sorted = servers.map((server) => server[axis]).toSorted((a, b) => a - b)
+    return sorted.slice(1).map((to, i) => ({ axis, size: to - sorted[i]!, at: (to + sorted[i]!) / 2 }))
+  })
+  const { axis, at } = gaps.toSorted((a, b) => b.size - a.size)[0]!
+  const [from, to] = [
+    { x: stage.x + 3, y: stage.y + 3 },
+    { x: stage.x + stage.width - 3, y: stage.y + stage.height - 3 },
+  ]
+  await drag(page, { ...from, [axis]: at }, { ...to, [axis]: at })
+}
+
+/** Checks that the page has applied the fault, and undoes it. */
+async function expectApplied(page: Page, text: RegExp): Promise<void> {
+  await expect(toast(page)).toContainText(text)
+  await press(page, 'u')
+}
+
+async function clickTarget(page: Page, selector: string): Promise<void> {
+  const { x, y } = await getCenter(toolTargets(page).locator(selector).first())
+  await page.mouse.click(x, y)
+}
+
+for (const id of presetIds) {
+  test(`${id}: Drop, Cut, Kill and Skew work with the mouse${id === 'K12' ? '' : ' @soak'}`, async ({ page }) => {
+    const { topology, delayMs } = (await loadPreset(id)).network ?? {}
+    const hasLinks = topology?.length !== 0
+    await openApp(page, `?scenario=${id}`)
+
+    await toolButton(page, 'Kill').click()
+    await clickTarget(page, '.outer')
+    await expectApplied(page, /Crash/)
+
+    await toolButton(page, 'Skew').click()
+    await clickTarget(page, '.outer')
+    await page.getByRole('button', { name: 'Skew the clock' }).click()
+    await expectApplied(page, /clock/i)
+
+    await toolButton(page, 'Cut').click()
+    if (hasLinks) {
+      await drawAcross(page)
+      await expect(toast(page)).toContainText(/Partition|Cut/)
+      await toolButton(page, 'Cut').click()
+      await drawAcross(page)
+      await expectApplied(page, /Heal/)
+      await press(page, 'u')
+    } else await expect(narration(page)).toContainText('There is no link to cut here.')
+
+    await toolButton(page, 'Drop').click()
+    // Without a network delay, a message is never in flight.
+    if (hasLinks && String(delayMs) !== '0,0') {
+      await clickTarget(page, '.body')
+      await expectApplied(page, /Drop/)
+    } else await expect(narration(page)).toContainText('No message is under way')
+  })
+}
+
+test('drawing over a partition heals it but leaves a separately cut link cut @whole', async ({ page }) => {
+  await openApp(page, '?scenario=E3')
+  await clickLink(page, 'S2', 'S3')
+  await drawAcross(page)
+  await expect(crack(page).first()).toBeVisible()
+  await drawAcross(page)
+  await expect(link(page, 'S1', 'S2')).toHaveAttribute('data-state', 'whole')
+  await expect(link(page, 'S2', 'S3')).toHaveAttribute('data-state', 'cut')
+  await expect(narration(page)).toContainText('You healed the partition.')
+})

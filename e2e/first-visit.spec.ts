@@ -1,0 +1,143 @@
+import { expect, test, type Page } from '@playwright/test'
+import { findAxeViolations } from './pages/layout-checks.ts'
+import {
+  drawer,
+  drawerButtons,
+  heading,
+  laptop,
+  notice,
+  openApp,
+  phone,
+  waitUntilReady,
+  tabTo,
+  visitedStorageState,
+} from './pages/app-shell.ts'
+import { clickNoticeButton } from './pages/share.ts'
+import { inspector } from './pages/inspector.ts'
+import { crack, nodeCircle, drag, expectDown, getCenter, node } from './pages/stage.ts'
+import { undoButton } from './pages/narration.ts'
+import { scrubber, pauseButton, playButton } from './pages/playback.ts'
+
+/** The first visit. The prerendered page is complete and usable before any script has loaded. */
+
+test.use({ storageState: visitedStorageState() })
+
+const welcome = (page: Page) => page.getByRole('region', { name: 'Welcome' }).filter({ visible: true })
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).filter({ visible: true })
+/** A timeout long enough for the intro to play. */
+const playbackTimeout = { timeout: 15_000 }
+
+/** Drags along the dotted guide, but only part of the way, as real users do. */
+async function drawPartitionLine(page: Page): Promise<void> {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator('.stage:visible').boundingBox()) ?? {}
+  await drag(page, { x: x + width * 0.61, y: y + 20 }, { x: x + width * 0.59, y: y + height * 0.4 })
+}
+
+/** Opens the page with all scripts held back, as on a slow network. Returns a function that releases them. */
+async function openWithScriptsBlocked(page: Page, path = '/'): Promise<() => void> {
+  let releaseScripts = () => {}
+  const scripts = new Promise<void>((resolve) => (releaseScripts = resolve))
+  await page.route('**/*.js', async (route) => {
+    await scripts
+    await route.continue()
+  })
+  await page.goto(path, { waitUntil: 'commit' })
+  return releaseScripts
+}
+
+for (const [name, screen] of Object.entries({ laptop, phone })) {
+  test.describe(`on a ${name}`, () => {
+    test.use(screen)
+
+    test('a line drawn before the scripts load starts the intro, which leads to the lab', async ({ page }) => {
+      const releaseScripts = await openWithScriptsBlocked(page)
+      await expect(welcome(page)).toContainText('Draw a line. Break it.')
+      await expect(node(page, 'S1').filter({ visible: true })).toBeVisible()
+      for (const label of ['Library', 'Skip']) await expect(button(page, label)).toBeInViewport()
+      await drawPartitionLine(page)
+      releaseScripts()
+      await waitUntilReady(page)
+      await expect(crack(page)).toBeVisible()
+      await expect(scrubber(page)).toHaveCount(0)
+      await button(page, /stays?$/).click(playbackTimeout)
+      await expect(welcome(page)).toContainText(/writes are lost.*You trusted that OK/, playbackTimeout)
+      await expect(page.locator('.stage .receipt')).toHaveAttribute('data-torn', 'true')
+      await button(page, 'Break something else').click()
+      await expect(pauseButton(page)).toBeVisible()
+      await expect(button(page, /^Kill/)).toBeVisible()
+    })
+  })
+}
+
+test('hydrates without layout shift, and Skip also applies to later visits', async ({ page }) => {
+  await page.addInitScript(() => {
+    new PerformanceObserver((list) => {
+      for (const entry of list.getEntries()) {
+        const { value } = entry as PerformanceEntry & { readonly value: number }
+        document.documentElement.dataset['moved'] = String(
+          Number(document.documentElement.dataset['moved'] ?? 0) + value,
+        )
+      }
+    }).observe({ type: 'layout-shift', buffered: true })
+  })
+  await openApp(page)
+  expect(Number(await page.locator('html').getAttribute('data-moved'))).toBeLessThan(0.02)
+  await button(page, 'Skip').click()
+  await expect(heading(page)).toHaveText('The primary is cut off')
+  await expect(playButton(page)).toBeVisible()
+
+  const secondTab = await page.context().newPage()
+  const releaseScripts = await openWithScriptsBlocked(secondTab)
+  await expect(secondTab.locator('#opening')).toBeVisible()
+  await expect(welcome(secondTab)).toHaveCount(0)
+  await secondTab.keyboard.press('Space')
+  releaseScripts()
+  await expect(pauseButton(secondTab)).toBeVisible()
+  await expect(heading(secondTab)).toHaveText('The primary is cut off')
+})
+
+test('the intro works by keyboard through to the fix @whole', async ({ page }) => {
+  await openApp(page)
+  expect(await findAxeViolations(page)).toEqual([])
+  for (const name of [/^Draw it for me/, /lost$/, /^How to lose none/]) {
+    await expect(button(page, name)).toBeVisible(playbackTimeout)
+    await tabTo(page, name)
+    await page.keyboard.press('Enter')
+  }
+  await expect(welcome(page)).toContainText('This time the promise holds.', playbackTimeout)
+})
+
+test('describes an unscripted fault, and Undo returns to the intro @whole', async ({ page }) => {
+  await openApp(page)
+  const { x, y } = await getCenter(nodeCircle(page, 'S1'))
+  await page.mouse.move(x, y)
+  await page.mouse.down()
+  await expectDown(page, 'S1')
+  await page.mouse.up()
+  await expect(page.getByText(/^You killed S1/)).toBeVisible()
+  await expect(scrubber(page)).toBeVisible()
+  await expect(inspector(page).getByRole('tab')).toHaveCount(0)
+  await undoButton(page).click()
+  await expect(welcome(page)).toContainText('Draw a line.')
+})
+
+for (const path of ['?scenario=F2', '%23ABpjBM-soWmqN']) {
+  test(`${path} shows an empty shell instead of the intro while loading`, async ({ page }) => {
+    const releaseScripts = await openWithScriptsBlocked(page, `/${path}`)
+    await expect(page.locator('#opening')).toBeVisible()
+    await expect(welcome(page)).toHaveCount(0)
+    releaseScripts()
+    await waitUntilReady(page)
+    await expect(heading(page)).toHaveText('Logs that disagree')
+  })
+}
+
+test('reports a chunk that fails to load, keeps the run and can retry @whole', async ({ page }) => {
+  await openApp(page, '?scenario=E3')
+  await page.route(/SharePanel-.*js/, (route) => route.abort())
+  await drawerButtons(page).getByText('Share').click()
+  await expect(notice(page)).toContainText('Your run is untouched')
+  await page.unroute(/SharePanel-.*js/)
+  await clickNoticeButton(page, 'Try again')
+  await expect(drawer(page, 'Share')).toBeVisible()
+})

@@ -1,0 +1,80 @@
+import type { World } from '../../src/core/engine/world.ts'
+import { truncateToWidth, textWidth, abbreviateToWidth } from '../../src/ui/stage/draw/text-measure.ts'
+import { wrapText } from '../../src/ui/stage/draw/wrap-text.ts'
+import { usesRingLayout } from '../../src/view-model/scene/layout/ring-threshold.ts'
+import { fitNodesToStage } from '../../src/view-model/scene/layout/fit-to-stage.ts'
+import { layOutSmallCluster, applyPartitionToLayout } from '../../src/view-model/scene/layout/stage-layout.ts'
+import { layOutLargeCluster } from '../../src/view-model/scene/layout/ring-layout.ts'
+import { testStages } from '../../src/view-model/scene/layout/testing/overlaps.ts'
+import { humanizeText, isCaptionWorthy, narrateEvent } from '../../src/view-model/scene/narrate.ts'
+import { buildScene } from '../../src/view-model/scene/scene.ts'
+import { getDiagramModel } from '../../src/view-model/scene/spacetime/diagram-model.ts'
+import type { Player } from '../../src/runtime/player/player.ts'
+import { verdictsAt } from '../../src/runtime/verdicts.ts'
+
+/** Yields all strings nested in `value`, up to six levels deep. */
+function* collectStrings(value: unknown, depth = 0): Generator<string> {
+  if (typeof value === 'string') yield value
+  else if (typeof value === 'object' && value !== null && depth < 6) {
+    for (const child of value instanceof Map ? value.values() : Object.values(value))
+      yield* collectStrings(child, depth + 1)
+  }
+}
+
+/**
+ * Computes the view models of a run at several moments, as the page does, but without drawing. Calls `yieldTask`
+ * between the steps that the page runs as separate tasks.
+ */
+export async function renderRunHeadless(player: Player, yieldTask: () => Promise<void>): Promise<void> {
+  const { plan } = player.run()
+  const box = testStages.laptop
+  for (const fraction of [undefined, 0, 0.2, 0.45, 0.7, 1]) {
+    if (fraction !== undefined) player.seek(Math.floor(plan.endsAt * fraction))
+    await yieldTask()
+    const run = player.run()
+    const world: World = player.world()
+    const { moment, at } = player.getState()
+    const { timeline } = run
+    const trace = timeline.trace.slice(0, timeline.traceCount(moment))
+    for (const event of trace.filter(isCaptionWorthy).slice(-20)) {
+      narrateEvent(event, { plan, trace })
+      await yieldTask()
+    }
+    for (const { why } of verdictsAt(run, moment)) humanizeText(why, plan)
+    await yieldTask()
+    getDiagramModel(timeline, moment)
+    await yieldTask()
+    const layOut = usesRingLayout(plan.nodes.length) ? layOutLargeCluster : layOutSmallCluster
+    const layout = applyPartitionToLayout(
+      layOut(fitNodesToStage(plan.nodes, box), world.sides, box),
+      plan.nodes,
+      world.sides,
+    )
+    await yieldTask()
+    const scene = buildScene({
+      world,
+      at,
+      plan,
+      trace: timeline.trace,
+      eventCount: trace.length,
+      risks: new Map(),
+      motion: true,
+      layout,
+      positions: layout.positions,
+    })
+    await yieldTask()
+    for (const text of new Set(
+      collectStrings([
+        scene.nodes.map(({ model }) => model),
+        scene.packets.map(({ model }) => model),
+        scene.receipts,
+        plan.nodes.map(({ name }) => name),
+      ]),
+    )) {
+      truncateToWidth(text, 14, 80)
+      abbreviateToWidth(text, 14, 80, 'mono')
+      wrapText(text, (line) => textWidth(line, 14) <= 80, 3)
+    }
+    await yieldTask()
+  }
+}

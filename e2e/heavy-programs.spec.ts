@@ -1,0 +1,91 @@
+import { expect, test, type Page } from '@playwright/test'
+import { createProgramScenario } from '../src/core/sandbox/testing/program-scenario.ts'
+import { buildScenarioLink } from './benchmark-scenarios.ts'
+import { heading, openApp, openDrawer } from './pages/app-shell.ts'
+import { runChecksum } from './pages/share.ts'
+import { expectDown, killNode } from './pages/stage.ts'
+import { waitForPaint, getPlayheadMs, seek, seekToEnd, seekToStart } from './pages/playback.ts'
+
+/**
+ * Student programs that stay just under the per-event limit and use the whole run's budget. The page must keep
+ * yielding: the longest stall is compared with the total time, so machine speed does not matter.
+ */
+
+const END_MS = 4000
+/** Prefixes `work` with a random draw, which makes each event unique and so defeats memoization. */
+const burn = (work: string) => `Math.random(); ${work}`
+const everyTick = (work: string) => `every('work', 10, () => { ${burn(work)} })`
+
+const attacks = {
+  'a loop in every event': everyTick('for (let i = 0; i < 15000; i++) [{}]'),
+  'big integers': everyTick('String(7n ** 30000n)'),
+  'all the state that it may have, changed in every event': everyTick(
+    'state.all = Array.from({ length: 9000 }, (_, i) => ({ id: `${i}`, at: Date.now() % 7 }))',
+  ),
+  'servers that answer each other in no time': `on('start', () => send(peers, 'ping'))
+    on('ping', (_, from) => { ${burn('Array(20000).includes(1)')}; send(from, 'ping') })`,
+  'quiet until somebody is killed': `state.heard = {}
+    on('beat', (_, from) => { state.heard[from] = Date.now() })
+    every('beat', 100, () => send(peers, 'beat'))
+    every('work', 10, () => {
+      if (Object.values(state.heard).some((at) => Date.now() - at > 300)) { ${burn('Array(100000).includes(1)')} }
+    })`,
+}
+
+/** Starts tracking event loop stalls from page load. Returns a function that reads the longest one, in ms. */
+async function trackStalls(page: Page): Promise<() => Promise<number>> {
+  await page.addInitScript(() => {
+    const stalls = Object.assign(window, { longestMs: 0 })
+    let last = performance.now()
+    setInterval(() => {
+      stalls.longestMs = Math.max(stalls.longestMs, performance.now() - last)
+      last = performance.now()
+    }, 10)
+  })
+  return async () => {
+    await waitForPaint(page)
+    return page.evaluate(() => (window as unknown as { longestMs: number }).longestMs)
+  }
+}
+
+const longTimeout = { timeout: 120_000 }
+
+for (const [name, text] of Object.entries(attacks)) {
+  test(`${name}: the page stays responsive while seeking, editing and sharing @soak`, async ({ page }) => {
+    test.setTimeout(300_000)
+    const errors: string[] = []
+    page.on('pageerror', ({ message, stack }) => errors.push(stack ?? message))
+    const getLongestStallMs = await trackStalls(page)
+    const expectPlayheadAt = (ms: number) => expect.poll(() => getPlayheadMs(page), longTimeout).toBe(ms)
+    const network = { delayMs: name.includes('no time') ? ([0, 0] as const) : ([10, 10] as const) }
+    const startedAt = Date.now()
+
+    await openApp(
+      page,
+      buildScenarioLink(createProgramScenario(`state.role = 'peer'\n${text}`, { nodes: 3, endMs: END_MS, network }), 0),
+    )
+    await expect(heading(page)).toContainText('A program', longTimeout)
+    await seekToEnd(page)
+    await expectPlayheadAt(END_MS)
+    for (const fraction of [0.3, 0.1, 0.2]) await seek(page, fraction)
+    await seekToStart(page)
+    await expectPlayheadAt(0)
+    await seek(page, 0.05)
+    await killNode(page, 'S2')
+    await expectDown(page, 'S2')
+    // Share before the new run has been simulated to its end.
+    await openDrawer(page, 'Share')
+    await expect(runChecksum(page)).toHaveText(/^\w{4}$/, longTimeout)
+    await page.keyboard.press('Escape')
+    await seek(page, 0.1)
+    await killNode(page, 'S3')
+    await seekToEnd(page)
+    await expectPlayheadAt(END_MS)
+
+    const [stallMs, totalMs] = [await getLongestStallMs(), Date.now() - startedAt]
+    console.log(`${name}: the longest stall was ${Math.round(stallMs)} ms of ${totalMs}`)
+    expect(stallMs).toBeLessThan(totalMs / 5)
+    expect(errors).toEqual([])
+    await expect(page.getByText(/went wrong|could not be shown/)).toHaveCount(0)
+  })
+}

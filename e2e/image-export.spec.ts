@@ -1,0 +1,116 @@
+import { expect, test, type Page } from '@playwright/test'
+import { buildScenarioLink, createRaftScenario } from './benchmark-scenarios.ts'
+import { findAxeViolations } from './pages/layout-checks.ts'
+import { openApp, openDrawer, press } from './pages/app-shell.ts'
+import { readDownload, download } from './pages/share.ts'
+import { skipQuestion } from './pages/narration.ts'
+import { nextStop, getPlayheadMs, play, stepForward } from './pages/playback.ts'
+
+/** Opens scenario E3 at the moment when its primary is partitioned. */
+async function openAtPartition(page: Page): Promise<void> {
+  await openApp(page)
+  await nextStop(page)
+  await skipQuestion(page)
+}
+
+test('exports self-contained SVGs and a high-resolution PNG', async ({ page }) => {
+  await openAtPartition(page)
+  const panel = await openDrawer(page, 'Share')
+  const svg = await download(page, 'Save the stage as SVG')
+  expect(svg.suggestedFilename()).toMatch(/^faultline-E3-\d\.\d\ds\.svg$/)
+  const text = (await readDownload(svg)).toString('utf8')
+  const summary = await page.evaluate((source) => {
+    const parsed = new DOMParser().parseFromString(source, 'image/svg+xml')
+    const elements = [...parsed.querySelectorAll('*')]
+    return {
+      error: parsed.querySelector('parsererror')?.textContent,
+      labels: [...parsed.querySelectorAll('text')].map(({ textContent }) => textContent),
+      classes: elements.filter((element) => element.hasAttribute('class')).length,
+      scripts: parsed.querySelectorAll('script, foreignObject, image, use, a').length,
+    }
+  }, text)
+  expect(summary.error).toBeUndefined()
+  expect(summary.labels).toEqual(expect.arrayContaining(['S1', 'The primary is cut off']))
+  expect(summary).toMatchObject({ classes: 0, scripts: 0 })
+  // The SVG refers to no external URL and no CSS variable.
+  expect(text.replace(/xmlns="[^"]*"/, '')).not.toMatch(/https?:|var\(|href=/)
+  for (const [, target] of text.matchAll(/url\(([^)]{0,6})/g)) expect(target).toMatch(/^(data:f|#hatch)/)
+
+  await panel.getByRole('radio', { name: 'Dark' }).check()
+  const dark = (await readDownload(await download(page, 'Save the stage as SVG'))).toString('utf8')
+  expect(text).toContain('<rect width="1280" height="720" fill="rgb(255, 255, 255)"/>')
+  expect(dark).toContain('<rect width="1280" height="720" fill="rgb(16, 21, 28)"/>')
+  expect(dark).not.toContain('rgb(255, 255, 255)')
+
+  await panel.getByRole('radio', { name: 'Square' }).check()
+  const png = await readDownload(await download(page, 'Save the stage as PNG'))
+  expect(png.subarray(0, 8)).toEqual(Buffer.from('89504e470d0a1a0a', 'hex'))
+  expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1440, 1440])
+
+  const diagram = await download(page, 'Save the space-time diagram as SVG')
+  expect(diagram.suggestedFilename()).toMatch(/^faultline-E3-space-time-\d\.\d\ds\.svg$/)
+  expect((await readDownload(diagram)).toString('utf8')).toContain('>Ana</text>')
+  // The offscreen stage used for the export has been removed.
+  await expect(page.locator('.off-stage')).toHaveCount(0)
+})
+
+test('the exported image includes every node of a large cluster @soak', async ({ page }) => {
+  await openApp(page, buildScenarioLink(createRaftScenario({ nodes: 20, clients: 2, endMs: 2000 }), 340))
+  await openDrawer(page, 'Share')
+  const svg = await download(page, 'Save the stage as SVG')
+  expect((await readDownload(svg)).toString('utf8')).toContain('>S20</text>')
+})
+
+test('exports a loop as WebM and GIF, and cancelling downloads nothing @soak', async ({ page }) => {
+  test.slow()
+  await openAtPartition(page)
+  await press(page, '[')
+  const startMs = await getPlayheadMs(page)
+  for (let events = 0; events < 40 && (await getPlayheadMs(page)) < startMs + 500; events++) await stepForward(page)
+  await press(page, ']')
+  const panel = await openDrawer(page, 'Share')
+  const webm = await download(page, 'Save the animation as WebM')
+  expect(webm.suggestedFilename()).toMatch(/^faultline-E3-\d\.\d\ds-\d\.\d\ds\.webm$/)
+  const bytes = await readDownload(webm)
+  expect(bytes.subarray(0, 4).toString('hex')).toBe('1a45dfa3')
+  // Play the video in a blank page, independently of the app.
+  const blankPage = await page.context().newPage()
+  const playback = await blankPage.evaluate(async (base64) => {
+    const video = document.createElement('video')
+    const source = Uint8Array.from(atob(base64), (char) => char.codePointAt(0) ?? 0)
+    video.src = URL.createObjectURL(new Blob([source], { type: 'video/webm' }))
+    video.muted = true
+    await video.play()
+    await new Promise((resolve) => video.addEventListener('ended', resolve, { once: true }))
+    const { totalVideoFrames } = video.getVideoPlaybackQuality()
+    return { width: video.videoWidth, height: video.videoHeight, seconds: video.duration, totalVideoFrames }
+  }, bytes.toString('base64'))
+  await blankPage.close()
+  expect(playback).toMatchObject({ width: 1280, height: 720 })
+  const [from, to] = [...webm.suggestedFilename().matchAll(/(\d\.\d\d)s/g)].map(([, s]) => Number(s))
+  // This scenario plays in real time: 1000 virtual ms per second.
+  expect(Math.abs(playback.seconds - ((to ?? 0) - (from ?? 0)))).toBeLessThan(0.1)
+  expect(playback.totalVideoFrames).toBeGreaterThan(10)
+
+  const gif = await readDownload(await download(page, 'Save the animation as GIF'))
+  expect(gif.subarray(0, 6).toString('latin1')).toBe('GIF89a')
+  expect([gif.readUInt16LE(6), gif.readUInt16LE(8)]).toEqual([960, 540])
+
+  // Make the loop long enough to cancel the export.
+  for (let events = 0; events < 200 && (await getPlayheadMs(page)) < 9000; events++) await stepForward(page)
+  await press(page, ']')
+  let downloads = 0
+  page.on('download', () => downloads++)
+  const count = page.getByText(/^Picture \d+ of \d+$/)
+  await panel.getByRole('button', { name: 'Save the animation as WebM' }).click()
+  await expect(count).toBeVisible()
+  expect(await findAxeViolations(page, '.panel')).toEqual([])
+  // The page stays usable during the export.
+  const before = await getPlayheadMs(page)
+  await play(page)
+  await expect.poll(() => getPlayheadMs(page)).not.toBe(before)
+  await panel.getByRole('button', { name: 'Cancel' }).click()
+  await expect(count).toHaveCount(0)
+  await expect(page.locator('.off-stage')).toHaveCount(0)
+  expect(downloads).toBe(0)
+})

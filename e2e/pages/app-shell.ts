@@ -1,0 +1,106 @@
+import {
+  expect,
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  type Locator,
+  type Page,
+} from '@playwright/test'
+
+/** Page object for the app shell: loading, notices and drawers. */
+
+export const laptop = { viewport: { width: 1440, height: 900 } }
+export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true }
+export const projector = { viewport: { width: 1280, height: 720 } }
+
+/** Returns the storage state of a returning visitor, who skips the first-visit intro at `urls`. */
+export const visitedStorageState = (...urls: readonly string[]) => ({
+  cookies: [],
+  origins: urls.map((url) => ({
+    origin: new URL(url).origin,
+    localStorage: [{ name: 'faultline.visited', value: 'yes' }],
+  })),
+})
+
+/** Skips the first-visit intro on every origin. */
+export const markVisited = async (context: BrowserContext): Promise<void> =>
+  void (await context.addInitScript(
+    () => location.protocol !== 'about:' && localStorage.setItem('faultline.visited', 'yes'),
+  ))
+
+/** Opens a page in a new browser context, as if on another machine. */
+export const newIsolatedPage = async (browser: Browser, options: BrowserContextOptions = {}): Promise<Page> =>
+  (await browser.newContext(options)).newPage()
+
+export async function openApp(page: Page, path = ''): Promise<void> {
+  await page.goto(`/${path}`)
+  await waitUntilReady(page)
+}
+
+/** Waits until the keyboard shortcuts, menus, panels and fonts have loaded. */
+export const waitUntilReady = (page: Page): Promise<void> => page.locator('html[data-ready]').waitFor()
+
+export const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 })
+/** Locates the notice: an alert with buttons that stays until the user responds. */
+export const notice = (page: Page | Locator): Locator => page.getByRole('alert')
+export const toast = (page: Page): Locator => page.locator('.toast')
+export const liveRegion = (page: Page): Locator => page.locator('output.sr-only')
+
+export async function press(page: Page, ...keys: readonly string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key)
+}
+
+/** Presses Tab until the label or text of the focused element matches `name`. */
+export async function tabTo(page: Page, name: RegExp): Promise<void> {
+  for (let i = 0; i < 60; i++) {
+    await page.keyboard.press('Tab')
+    const label = await page.evaluate(() => {
+      const focused = document.activeElement
+      return focused?.getAttribute('aria-label') ?? focused?.textContent ?? ''
+    })
+    if (name.test(label.trim())) return
+  }
+  throw new Error(`Tab never reaches ${name}`)
+}
+
+export const drawerNames = ['Library', 'Share', 'Many runs', 'Saved work', 'Help and settings'] as const
+type DrawerName = (typeof drawerNames)[number]
+export const drawer = (page: Page, name: string): Locator => page.getByRole('dialog', { name })
+
+/** The drawer buttons in the header, plus the button that starts a presentation. */
+export const drawerButtons = (page: Page): Locator => page.getByRole('navigation', { name: 'Page' }).getByRole('button')
+
+/** Opens a drawer from the header or its menu. With `Enter`, focus returns to the button on close. */
+export async function openDrawer(page: Page, name: DrawerName, how: 'click' | 'Enter' = 'click'): Promise<Locator> {
+  const activate = (button: Locator) => (how === 'click' ? button.click() : button.press(how))
+  const button = drawerButtons(page).and(page.getByRole('button', { name, exact: true }))
+  if (await button.isVisible()) await activate(button)
+  else {
+    // Presentation mode has its own menu instead of the header.
+    await activate(page.getByRole('button', { name: /^(More|For the hall)$/ }).filter({ visible: true }))
+    await activate(page.getByRole('menuitem', { name, exact: true }))
+  }
+  await expect(drawer(page, name)).toBeVisible()
+  return drawer(page, name)
+}
+
+/** Simulates dropping a file on the page. Pass `events` to simulate only the drag. */
+export const dropFile = (page: Page, name: string, text: string, events: readonly string[] = ['drop']): Promise<void> =>
+  dropFiles(page, { [name]: text }, events)
+
+export async function dropFiles(
+  page: Page,
+  files: Readonly<Record<string, string>>,
+  events: readonly string[] = ['drop'],
+): Promise<void> {
+  await page.evaluate(
+    ([contents, types]) => {
+      const dataTransfer = new DataTransfer()
+      for (const [name, text] of Object.entries(contents)) dataTransfer.items.add(new File([text], name))
+      for (const type of types) {
+        document.body.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }))
+      }
+    },
+    [files, events] as const,
+  )
+}

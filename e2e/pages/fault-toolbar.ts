@@ -1,0 +1,15 @@
+import type { Locator, Page } from '@playwright/test'
+import { drawer } from './app-shell.ts'
+
+type Tool = 'Drop' | 'Cut' | 'Kill' | 'Skew'
+
+export const toolButton = (page: Page, name: Tool): Locator =>
+  page.getByRole('toolbar', { name: 'Break something' }).getByRole('button', { name })
+/** The stage elements that the active tool applies to. */
+export const toolTargets = (page: Page): Locator => page.locator('.stage [data-target]')
+
+/** Opens the drawer with the faults that are not in the toolbar. */
+export async function openFaults(page: Page): Promise<Locator> {
+  await page.getByRole('button', { name: 'More ways to break it' }).click()
+  return drawer(page, 'Faults')
+}

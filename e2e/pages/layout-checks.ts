@@ -1,0 +1,108 @@
+import { expect, type Page } from '@playwright/test'
+import axe from 'axe-core'
+
+/** Layout and accessibility checks that work on any screen. */
+
+/** Runs axe on `scope` with the given rules (default: all). Returns lines like `color-contrast: <span …>`. */
+export async function findAxeViolations(page: Page, scope = 'html', rules?: string[]): Promise<readonly string[]> {
+  // axe is 500 kB, so inject it only once per page load.
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
+  const options: axe.RunOptions = { resultTypes: ['violations'], ...(rules && { runOnly: rules }) }
+  const results = await page.evaluate(
+    ([selector, runOptions]) => (window as unknown as { axe: typeof axe }).axe.run(selector, runOptions),
+    [scope, options] as const,
+  )
+  return results.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join('\n')}`)
+}
+
+/** Asserts that the page does not overflow the viewport and that touch targets are at least 44 px. */
+export async function expectUsableLayout(page: Page, state: string): Promise<void> {
+  const layout = await page.evaluate(() => {
+    const { scrollWidth, scrollHeight } = document.documentElement
+    // Exempt: chart marks (spaced by their data, and also shown in lists) and inline links.
+    const exempt = '.cell, .chart *, .many-bars *, p a'
+    const small = [...document.querySelectorAll('button, a, summary, select, input, textarea')]
+      .filter((control) => !control.matches('[type=checkbox], [type=radio], [type=file]'))
+      .filter((control) => !control.matches(exempt) && control.checkVisibility())
+      .map((control) => ({ control, box: control.getBoundingClientRect() }))
+      .filter(({ box }) => box.width > 1 && (box.width < 43.9 || (box.height < 43.9 && box.height > 1)))
+    return {
+      tooWide: Math.max(0, scrollWidth - innerWidth),
+      tooHigh: Math.max(0, scrollHeight - innerHeight),
+      small: small.map(({ control }) => control.outerHTML.slice(0, 120)),
+    }
+  })
+  expect(layout, state).toEqual({ tooWide: 0, tooHigh: 0, small: [] })
+}
+
+/** Returns `seen` if the focus ring is on screen, `end` if Tab has left the page, or else the element's markup. */
+export const checkFocusVisibility = (page: Page): Promise<string> =>
+  page.evaluate(() => {
+    const focused = document.activeElement
+    if (!focused || focused === document.body) return 'end'
+    const { top, bottom, left, right } = focused.getBoundingClientRect()
+    const bar = document.querySelector('.page-timeline')
+    const maxY = bar && !bar.contains(focused) ? bar.getBoundingClientRect().top : innerHeight
+    const isOnScreen = bottom > 0 && top < maxY && right > 0 && left < innerWidth
+    // The timeline slider draws its outline on the playhead.
+    const ring = focused.querySelector('.lanes-now')
+    const { outlineStyle, outlineWidth } = ring ? getComputedStyle(ring, '::after') : getComputedStyle(focused)
+    const hasOutline = outlineStyle !== 'none' && parseFloat(outlineWidth) >= 2
+    // The stage draws its own focus ring.
+    const isOnStage = focused.closest('svg.stage') !== null
+    return isOnScreen && (hasOutline || isOnStage) ? 'seen' : focused.outerHTML.slice(0, 120)
+  })
+
+/** Returns the node labels, captions and answers that the toast covers. */
+export const findTextUnderToast = (page: Page): Promise<readonly string[]> =>
+  page.evaluate(() => {
+    const toastBox = document.querySelector('.toast > div')?.getBoundingClientRect()
+    // There is no toast when the caption shows the message instead.
+    if (!toastBox) return []
+    const isUnder = ({ left, right, top, bottom, width }: DOMRect) =>
+      width > 1 && left < toastBox.right && toastBox.left < right && top < toastBox.bottom && toastBox.top < bottom
+    const hidden: string[] = []
+    for (const container of document.querySelectorAll('.stage .node, .page-caption, .answers')) {
+      const texts = document.createTreeWalker(container, NodeFilter.SHOW_TEXT)
+      while (texts.nextNode()) {
+        const range = document.createRange()
+        range.selectNode(texts.currentNode)
+        const isShown = texts.currentNode.parentElement?.checkVisibility({ visibilityProperty: true })
+        if (isShown && [...range.getClientRects()].some(isUnder)) hidden.push(range.toString())
+      }
+    }
+    return hidden
+  })
+
+/** Returns the controls that overflow the header, the timeline or the time tools. */
+export async function findOverflowingControls(page: Page): Promise<readonly string[]> {
+  const tools = page.locator('.page-timeline .timeline-tools')
+  await tools.locator('> button').click()
+  await tools.locator('fieldset fieldset').last().waitFor()
+  return page.evaluate(() =>
+    ['.page-header', '.page-timeline', '.page-timeline .timeline-tools > fieldset'].flatMap((bar) => {
+      const { left, right } = document.querySelector(bar)!.getBoundingClientRect()
+      return [...document.querySelectorAll(`${bar} :is(button, fieldset)`)]
+        .filter((control) => control.checkVisibility())
+        .filter((control) => {
+          const box = control.getBoundingClientRect()
+          return box.right > Math.min(right, innerWidth) || box.left < left
+        })
+        .map((control) => control.outerHTML.slice(0, 80))
+    }),
+  )
+}
+
+export const getMinFontSizePx = (page: Page, selector: string): Promise<number> =>
+  page.locator(selector).evaluateAll((elements) => {
+    const visible = elements.filter((element) => element.getBoundingClientRect().width > 0)
+    return Math.min(...visible.map((element) => Number.parseFloat(getComputedStyle(element).fontSize)))
+  })
+
+/** Returns the text of questions and answers that overflow their box in presentation mode. */
+export const findClippedText = (page: Page): Promise<readonly string[]> =>
+  page.locator('.said-band, .said-why, .answers, .answer, .ways').evaluateAll((elements) => {
+    const isClipped = (element: Element) =>
+      element.scrollHeight > element.clientHeight + 1 || element.scrollWidth > element.clientWidth + 1
+    return elements.filter(isClipped).map((element) => element.textContent)
+  })

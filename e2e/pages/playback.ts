@@ -1,0 +1,74 @@
+import type { Locator, Page } from '@playwright/test'
+import { continueButton, continueRun, question, skipQuestion } from './narration.ts'
+
+/** Page object for playback controls and switching between runs. */
+
+export const scrubber = (page: Page): Locator => page.getByRole('slider', { name: /Observer time/ })
+export const getPlayheadMs = async (page: Page): Promise<number> =>
+  Number(await scrubber(page).getAttribute('aria-valuenow'))
+
+const transport = (page: Page): Locator => page.getByRole('region', { name: 'Transport' })
+export const playButton = (page: Page): Locator => transport(page).getByRole('button', { name: 'Play', exact: true })
+export const pauseButton = (page: Page): Locator => transport(page).getByRole('button', { name: 'Pause', exact: true })
+export const play = (page: Page): Promise<void> => playButton(page).click()
+export const pause = (page: Page): Promise<void> => pauseButton(page).click()
+
+export const seekToStart = (page: Page): Promise<void> => page.keyboard.press('Home')
+/** Jumps to the end of the run, or to the next unanswered question. */
+export const seekToEnd = (page: Page): Promise<void> => page.keyboard.press('End')
+/** Advances from a question to its answer, or else to the next stop. */
+export const nextStop = (page: Page): Promise<void> => page.keyboard.press('PageDown')
+export const previousStop = (page: Page): Promise<void> => page.keyboard.press('PageUp')
+/** Steps forward by single events, including routine ones. */
+export async function stepForward(page: Page, events = 1): Promise<void> {
+  for (let event = 0; event < events; event++) await page.keyboard.press('ArrowRight')
+}
+/** Steps forward by notable events. */
+export async function nextEvent(page: Page, events = 1): Promise<void> {
+  for (let event = 0; event < events; event++) await page.keyboard.press('Shift+ArrowRight')
+}
+export const previousEvent = (page: Page): Promise<void> => page.keyboard.press('Shift+ArrowLeft')
+
+/** Clicks the scrubber at `fraction` (0 to 1) of the run. */
+export async function seek(page: Page, fraction: number): Promise<void> {
+  const box = await scrubber(page).boundingBox()
+  if (!box) throw new Error('there is no scrubber')
+  await page.mouse.click(box.x + box.width * fraction, box.y + box.height / 2)
+}
+
+export const waitForPaint = (page: Page): Promise<void> =>
+  page.evaluate(
+    () => new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(() => resolve(), { timeout: 500 }))),
+  )
+
+/** Steps through notable events until `isDone` returns true, skipping questions. */
+export async function stepUntil(page: Page, isDone: () => Promise<boolean>): Promise<void> {
+  for (let events = 0; events < 80; events++) {
+    if (await isDone()) return
+    if (await question(page).isVisible()) await skipQuestion(page)
+    else if (await continueButton(page).isVisible()) await continueRun(page)
+    await nextEvent(page)
+    await waitForPaint(page)
+  }
+  throw new Error('The condition was not met within 80 events')
+}
+
+/** Jumps to the end of the default scenario (E3), skipping its question. */
+export async function playToEnd(page: Page): Promise<void> {
+  await nextStop(page)
+  await skipQuestion(page)
+  await seekToEnd(page)
+}
+
+/** Opens the time tools and returns their list of runs. */
+export async function openRunList(page: Page): Promise<Locator> {
+  if (!(await timeTools(page).isVisible())) await timeButton(page).click()
+  return page.getByRole('group', { name: 'Runs' })
+}
+export const fixButton = (page: Page): Locator =>
+  page.getByRole('button', { name: 'See the fix' }).filter({ visible: true }).first()
+export const applyFix = (page: Page): Promise<void> => fixButton(page).click()
+
+export const runTree = (page: Page): Locator => page.getByRole('dialog', { name: 'Tree of runs' })
+export const timeButton = (page: Page): Locator => page.getByRole('button', { name: /^Time tools/ })
+export const timeTools = (page: Page): Locator => page.getByRole('group', { name: 'Time tools' })

@@ -1,0 +1,182 @@
+import { expect, test, type Page } from '@playwright/test'
+import { newIsolatedPage, openApp, phone, press, tabTo, toast, liveRegion } from './pages/app-shell.ts'
+import { comparePane } from './pages/compare.ts'
+import { inspector, guaranteeItem } from './pages/inspector.ts'
+import { nodeCircle, node } from './pages/stage.ts'
+import { answers, question, skipQuestion } from './pages/narration.ts'
+import {
+  previousEvent,
+  previousStop,
+  nextEvent,
+  nextStop,
+  getPlayheadMs,
+  playToEnd,
+  openRunList,
+  timeButton,
+  timeTools,
+  runTree,
+} from './pages/playback.ts'
+
+const expectToast = (page: Page, text: RegExp) => expect(toast(page).getByText(text)).toBeVisible()
+/** Blurs the focused element, so that letter keys act as shortcuts. */
+const clearFocus = (page: Page) => page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur())
+const clickTimeTool = (page: Page, name: string) => timeTools(page).getByRole('button', { name }).click()
+
+/** Opens the default scenario, skips its question and leaves it paused. */
+async function openAnswered(page: Page): Promise<void> {
+  await openApp(page)
+  await nextStop(page)
+  await skipQuestion(page)
+  await clearFocus(page)
+}
+
+test('runs until a violation, a new leader or quiescence, but stops at a question', async ({ page }) => {
+  await openApp(page)
+  await press(page, 'v')
+  await expect(question(page)).toBeVisible()
+  await expect(answers(page)).toContainText('4.00 s, stopped')
+  await press(page, 'v')
+  await expectToast(page, /question comes first/)
+  await skipQuestion(page)
+  await clearFocus(page)
+
+  await press(page, 'v')
+  await expect(guaranteeItem(page, 'One writer at a time')).toContainText('broken at')
+  const atMs = await getPlayheadMs(page)
+  await press(page, 'ArrowLeft')
+  await expect(inspector(page)).not.toContainText('broken at')
+  await press(page, 'v')
+  expect(await getPlayheadMs(page)).toBe(atMs)
+
+  await previousStop(page)
+  await timeButton(page).click()
+  await clickTimeTool(page, 'somebody leads')
+  await expect(node(page, 'S2')).toHaveAccessibleName(/primary/)
+  await clickTimeTool(page, 'somebody leads')
+  await expectToast(page, /Nobody else begins to lead/)
+  const before = await getPlayheadMs(page)
+  await clickTimeTool(page, 'it is quiet')
+  expect(await getPlayheadMs(page)).toBeGreaterThanOrEqual(before)
+})
+
+test('steps by message and by node, and repeats a loop @soak', async ({ page }) => {
+  await openAnswered(page)
+  // The first announcement also covers earlier events, so do not check it.
+  await press(page, 'm')
+  for (let messages = 0; messages < 3; messages++) {
+    await press(page, 'm')
+    await expect(liveRegion(page)).toContainText(/receives|The cut stops/)
+  }
+  const startMs = await getPlayheadMs(page)
+  await press(page, 'm', 'Shift+M')
+  expect(await getPlayheadMs(page)).toBe(startMs)
+  await press(page, 'n')
+  await expectToast(page, /Select a node first/)
+  await nodeCircle(page, 'S2').click()
+  await press(page, 'n')
+  await expect(liveRegion(page)).toContainText('S2')
+
+  await nextEvent(page)
+  await press(page, '[')
+  const from = await getPlayheadMs(page)
+  await nextEvent(page, 2)
+  await press(page, ']')
+  const to = await getPlayheadMs(page)
+  expect(to).toBeGreaterThan(from)
+  await expect(timeButton(page)).toHaveAccessibleName(/a loop is on$/)
+  await previousEvent(page)
+  await clearFocus(page)
+  await press(page, 'Space')
+  let before = -1
+  const samples: number[] = []
+  // Playback pauses for each caption, so the timeout is long.
+  await expect
+    .poll(
+      async () => {
+        const atMs = await getPlayheadMs(page)
+        samples.push(atMs)
+        const hasLooped = atMs < before
+        before = atMs
+        return hasLooped
+      },
+      { timeout: 15_000 },
+    )
+    .toBe(true)
+  expect(Math.min(...samples)).toBeGreaterThanOrEqual(from)
+  expect(Math.max(...samples)).toBeLessThanOrEqual(to)
+  await press(page, '\\')
+  await expect(timeButton(page)).toHaveAccessibleName(/^Time tools, speed \S+$/)
+})
+
+test('the time tools close when they start a comparison @whole', async ({ page }) => {
+  await openApp(page)
+  await timeButton(page).click()
+  await clickTimeTool(page, 'See the fix')
+  await expect(comparePane(page, 'With the fix')).toBeVisible()
+  await expect(timeTools(page)).toBeHidden()
+})
+
+test('forks, renames, prunes, restores and compares runs by keyboard @whole', async ({ page }) => {
+  await openApp(page)
+  await playToEnd(page)
+  await clearFocus(page)
+  await press(page, 'Home', 'v', 'k', '1')
+  await expectToast(page, /Run B begins here/)
+  await press(page, 'r')
+  await expect(runTree(page)).toBeFocused()
+  await expect(runTree(page)).toContainText(/Crash S1, at /)
+  await expect(runTree(page)).toContainText('2 promises broken')
+
+  await tabTo(page, /^Rename run B/)
+  await press(page, 'Enter')
+  await page.keyboard.type('thrown away')
+  await press(page, 'Escape')
+  await expect(runTree(page).getByRole('textbox')).toHaveCount(0)
+  await expect(page.getByRole('button', { name: 'Rename run B' })).toBeFocused()
+  await press(page, 'Enter')
+  await page.keyboard.type('the old leader dies')
+  await press(page, 'Enter')
+  await expect((await openRunList(page)).getByRole('radio', { name: /the old leader dies/ })).toBeChecked()
+
+  await tabTo(page, /^Prune run B/)
+  await press(page, 'Enter')
+  await expectToast(page, /Run B is out of sight/)
+  await expect((await openRunList(page)).getByRole('radio')).toHaveCount(1)
+  await press(page, 'Control+z')
+  await expect((await openRunList(page)).getByRole('radio')).toHaveCount(2)
+  await press(page, 'Control+Shift+Z')
+  await expect((await openRunList(page)).getByRole('radio')).toHaveCount(1)
+  await tabTo(page, /^1 pruned run/)
+  await press(page, 'Enter')
+  await tabTo(page, /^Restore run B/)
+  await press(page, 'Enter')
+  await expect((await openRunList(page)).getByRole('radio')).toHaveCount(2)
+
+  await runTree(page).getByText('as it was opened').click()
+  await expect(runTree(page).getByRole('radio', { name: 'As told' })).toBeChecked()
+  const compare = runTree(page).getByRole('button', { name: 'Compare run B with the shown one' })
+  await compare.click()
+  await expect(compare).toHaveAttribute('aria-pressed', 'true')
+  await compare.click()
+  await expect(compare).toHaveAttribute('aria-pressed', 'false')
+  await press(page, 'Escape')
+  await expect(runTree(page)).toBeHidden()
+})
+
+test('on a phone, the time tools work in a bottom sheet @soak', async ({ browser }) => {
+  const page = await newIsolatedPage(browser, phone)
+  await openAnswered(page)
+  await timeButton(page).tap()
+  const sheet = await timeTools(page).boundingBox()
+  expect(Math.round((sheet?.y ?? 0) + (sheet?.height ?? 0))).toBe(844)
+  await clickTimeTool(page, 'something breaks')
+  await expect(liveRegion(page)).toContainText('Broken: ')
+  const atMs = await getPlayheadMs(page)
+  await clickTimeTool(page, 'Previous: Significant event')
+  expect(await getPlayheadMs(page)).toBeLessThan(atMs)
+  await clickTimeTool(page, 'From here')
+  await expect(timeTools(page).locator('output')).toContainText('12.00 s')
+  await clickTimeTool(page, 'Clear')
+  await expect(timeTools(page).locator('output')).toHaveText('')
+  await page.context().close()
+})

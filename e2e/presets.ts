@@ -1,0 +1,67 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { findProtocolFolder } from '../scripts/config/protocol-ids.js'
+import type { Protocol } from '../src/core/engine/protocol.ts'
+import type { Scenario } from '../src/core/engine/scenario.ts'
+
+/** Loads the built-in scenarios on demand, for tests that run outside the Vite build. */
+
+const folder = new URL('../src/content/scenarios/', import.meta.url)
+
+const files = new Map(
+  readdirSync(folder)
+    .filter((name) => /^[a-l]\d+-[^.]+\.ts$/.test(name))
+    .toSorted(new Intl.Collator('en', { numeric: true }).compare)
+    .map((name) => [name.replace(/-.*/, '').toUpperCase(), new URL(name, folder).href]),
+)
+
+export const presetIds: readonly string[] = [...files.keys()]
+
+export async function loadPreset(id: string): Promise<Scenario> {
+  const { scenario } = (await import(files.get(id) ?? id)) as { scenario: Scenario }
+  return scenario
+}
+
+async function loadProtocol(scenario: Scenario): Promise<Protocol> {
+  const index = pathToFileURL(join(findProtocolFolder(scenario.protocol), 'protocol.ts')).href
+  return ((await import(index)) as { protocol: Protocol }).protocol
+}
+
+/** Returns the times of the stops, of the peak in non-routine messages in flight, and of the end. */
+export async function getKeyTimesMs(id: string): Promise<{ stops: number[]; busiest: number; end: number }> {
+  const { Run } = await import('../src/runtime/run.ts')
+  const { getLocatedStops } = await import('../src/runtime/player/stops.ts')
+  const scenario = await loadPreset(id)
+  const protocol = await loadProtocol(scenario)
+  const { timeline, plan } = Run.create(scenario, protocol)
+  timeline.advanceTo(plan.endsAt)
+  let busiest = { at: 0, count: 0 }
+  for (let step = 1; step < timeline.frontier.step; step++) {
+    const [now, next] = [timeline.momentOfStep(step), timeline.momentOfStep(step + 1)]
+    if (now.at === next.at) continue
+    const { inFlight } = timeline.worldAt(now)
+    const count = inFlight.filter(({ message }) => !protocol.label(message).routine).length
+    if (count > busiest.count) busiest = { at: (now.at + next.at) / 2, count }
+  }
+  const stops = getLocatedStops(timeline).map(({ moment }) => moment.at / 1000)
+  return { stops, busiest: Math.floor(busiest.at) / 1000, end: plan.endsAt / 1000 }
+}
+
+/** Builds a share link to a built-in scenario at `atMs`. */
+export async function presetLink(id: string, atMs: number, variant?: string): Promise<string> {
+  const { applyVariant } = await import('../src/core/engine/parse-scenario.ts')
+  const { encodeLinkFormatA } = await import('../src/runtime/share-link/run-link.ts')
+  const { runToEnd } = await import('../src/runtime/verdicts.ts')
+  const scenario = await loadPreset(id)
+  const protocol = await loadProtocol(scenario)
+  const authored = variant === undefined ? scenario : applyVariant(scenario, variant)
+  return encodeLinkFormatA({
+    base: { preset: id },
+    ...(variant !== undefined && { variant }),
+    edits: {},
+    moment: { at: Math.round(atMs * 1000) },
+    protocolVersion: protocol.version,
+    checksum: runToEnd(authored, protocol).checksum,
+  })
+}

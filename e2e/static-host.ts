@@ -1,0 +1,86 @@
+import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { createServer, type ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { extname, join, normalize } from 'node:path'
+import { test } from '@playwright/test'
+import { root } from '../scripts/process.mjs'
+
+/** A static host that serves the app under a subpath. Tests can update it, stop it or simulate a captive portal. */
+
+const mimeTypes: Readonly<Record<string, string>> = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
+  '.woff2': 'font/woff2',
+  '.webmanifest': 'application/manifest+json',
+}
+const basePath = '/some/path/'
+const distFolder = join(root, 'dist')
+
+/** A handler that responds instead of the host, or calls `pass` to let the host respond. */
+export type RequestInterceptor = (response: ServerResponse, path: string, pass: () => void) => void
+
+export interface StaticHost {
+  readonly url: string
+  /** Switches to another build. The previous files are no longer served. */
+  serve(folder: string): void
+  /** Sets the interceptor. `undefined` removes it. */
+  intercept(interceptor: RequestInterceptor | undefined): void
+  readonly close: () => void
+}
+
+export async function startStaticHost(): Promise<StaticHost> {
+  let folder = distFolder
+  let interceptor: RequestInterceptor | undefined
+  const server = createServer((request, response) => {
+    const { pathname } = new URL(request.url ?? '/', 'http://localhost')
+    const pass = () => {
+      const file = pathname === basePath ? 'index.html' : pathname.slice(basePath.length)
+      response.setHeader('content-type', mimeTypes[extname(file)] ?? 'text/plain')
+      response.setHeader('cache-control', 'no-cache')
+      readFile(join(folder, normalize(pathname.startsWith(basePath) ? file : 'missing'))).then(
+        (content) => response.end(content),
+        () => response.writeHead(404).end(),
+      )
+    }
+    if (interceptor) interceptor(response, pathname, pass)
+    else pass()
+  }).listen(0, '127.0.0.1')
+  await new Promise((resolve) => {
+    server.once('listening', resolve)
+  })
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${basePath}`,
+    serve: (next) => (folder = next),
+    intercept: (next) => (interceptor = next),
+    close: () => {
+      server.closeAllConnections()
+      server.close()
+    },
+  }
+}
+
+/** Copies the build and gives every script and stylesheet a new hash, as an update would. Returns the folder. */
+export function createUpdatedBuild(): string {
+  const folder = test.info().outputPath('next')
+  const assets = join(folder, 'assets')
+  mkdirSync(folder, { recursive: true })
+  cpSync(distFolder, folder, { recursive: true, filter: (file) => !file.endsWith('faultline.html') })
+  const names = new Set(readdirSync(assets).filter((name) => /\.(js|css)$/.test(name)))
+  const rehash = (text: string) =>
+    text.replaceAll(/[\w.-]+-([\w-]{8})\.(?:js|css)\b/g, (name, hash: string) =>
+      names.has(name) ? name.replace(hash, `${hash.slice(1)}${hash.charAt(0)}`) : name,
+    )
+  for (const name of names) {
+    writeFileSync(join(assets, name), rehash(readFileSync(join(assets, name), 'utf8')))
+    renameSync(join(assets, name), join(assets, rehash(name)))
+  }
+  const book = readdirSync(join(folder, 'book')).map((name) => join('book', name))
+  for (const file of ['index.html', 'sw.js', ...book]) {
+    const text = rehash(readFileSync(join(folder, file), 'utf8'))
+    writeFileSync(join(folder, file), text.replace(/\("[0-9a-f]{12}"/, '("updated"'))
+  }
+  return folder
+}

@@ -1,0 +1,83 @@
+import { expect, test } from '@playwright/test'
+import { laptop, openApp, phone, press, toast } from './pages/app-shell.ts'
+import { clickLink, nodeCircle, expectDown, expectUp, link, getCenter } from './pages/stage.ts'
+import { narration } from './pages/narration.ts'
+import { scrubber, getPlayheadMs, pauseButton, play } from './pages/playback.ts'
+import { toolTargets, toolButton } from './pages/fault-toolbar.ts'
+
+test.describe('on a laptop', () => {
+  test.use(laptop)
+
+  test('a tool pauses the run and prompts for a target, and playback resumes after use', async ({ page }) => {
+    await openApp(page)
+    await play(page)
+    await expect.poll(() => getPlayheadMs(page)).toBeGreaterThan(200)
+    await toolButton(page, 'Kill').click()
+    await expect(narration(page)).toContainText('Kill which server?')
+    const atMs = await getPlayheadMs(page)
+    await expect(toolTargets(page)).toHaveCount(3)
+    expect(await getPlayheadMs(page)).toBe(atMs)
+    await nodeCircle(page, 'S3').click()
+    await expectDown(page, 'S3')
+    await expect(pauseButton(page)).toBeVisible()
+    await expect.poll(() => getPlayheadMs(page)).toBeGreaterThan(atMs)
+
+    await toolButton(page, 'Kill').click()
+    await nodeCircle(page, 'S3').click()
+    await expectUp(page, 'S3')
+
+    await toolButton(page, 'Drop').click()
+    await expect(narration(page)).toContainText('Drop which message?')
+    const { x, y } = await getCenter(toolTargets(page).first().locator('.body'))
+    await page.mouse.click(x, y)
+    await expect(toast(page)).toContainText('Drop')
+  })
+
+  test('a letter selects a tool, a digit picks its target, and Escape cancels', async ({ page }) => {
+    await openApp(page)
+    await press(page, 'k', '2')
+    await expectDown(page, 'S2')
+    // At the start of a run the narration offers Play, even after an edit.
+    await expect(narration(page).getByRole('button', { name: 'Play' })).toBeVisible()
+    await press(page, 's')
+    await expect(narration(page)).toContainText('Whose clock is wrong?')
+    await press(page, 'Escape')
+    await expect(narration(page)).not.toContainText('Whose clock is wrong?')
+    await press(page, 'c')
+    await clickLink(page, 'S1', 'S3')
+    await expect(link(page, 'S1', 'S3')).toHaveAttribute('data-state', 'cut')
+    await press(page, 'c')
+    await clickLink(page, 'S1', 'S3')
+    await expect(link(page, 'S1', 'S3')).toHaveAttribute('data-state', 'whole')
+    await expect(scrubber(page)).toBeVisible()
+    // Closing a menu focuses its button, where the shortcuts must still work.
+    await page.getByRole('button', { name: 'More', exact: true }).click()
+    await expect(page.getByRole('menuitem', { name: 'Saved work' })).toBeVisible()
+    await press(page, 'Escape', 's')
+    await expect(narration(page)).toContainText('Whose clock is wrong?')
+  })
+
+  test('the toolbar is one tab stop, and arrow keys move within it @whole', async ({ page }) => {
+    await openApp(page)
+    const moreButton = page.getByRole('button', { name: 'More ways to break it' })
+    await toolButton(page, 'Drop').focus()
+    await press(page, 'ArrowDown')
+    await expect(toolButton(page, 'Cut')).toBeFocused()
+    await press(page, 'ArrowUp', 'ArrowUp')
+    await expect(moreButton).toBeFocused()
+    await press(page, 'Tab', 'Shift+Tab')
+    await expect(moreButton).toBeFocused()
+    expect(await getPlayheadMs(page)).toBe(0)
+  })
+})
+
+test.describe('on a phone', () => {
+  test.use({ ...phone, isMobile: true })
+
+  test('tapping Kill and then a node crashes the node @whole', async ({ page }) => {
+    await openApp(page)
+    await toolButton(page, 'Kill').tap()
+    await nodeCircle(page, 'S2').tap()
+    await expectDown(page, 'S2')
+  })
+})
