@@ -75,14 +75,14 @@ function npm(cwd, args, env = {}) {
     return status
   })
   /** Waits for the output to match, and returns the first group. @param {RegExp} pattern */
-  async function printed(pattern) {
+  async function waitForOutput(pattern) {
     while (!pattern.test(output.all)) {
       assert.ok(running.has(pid), `npm ended without printing ${pattern}:\n${output.all}`)
       await sleep(20)
     }
     return pattern.exec(output.all)?.[1] ?? ''
   }
-  return { pid, output, ended, printed }
+  return { pid, output, ended, waitForOutput }
 }
 
 /**
@@ -92,7 +92,7 @@ function npm(cwd, args, env = {}) {
  */
 async function withServer(cwd, use, { signal } = {}) {
   const command = npm(cwd, ['start'])
-  const url = await command.printed(/^Faultline is at (\S+)\n/m)
+  const url = await command.waitForOutput(/^Faultline is at (\S+)\n/m)
   try {
     await use(url, command)
   } finally {
@@ -112,7 +112,7 @@ async function get(url) {
 }
 
 /** Opens the app in Chromium as a first-time visitor, and plays the first scenario. @param {string} cwd @param {string} url */
-async function breakTheCluster(cwd, url) {
+async function playWelcomeScenario(cwd, url) {
   /** @type {typeof import('../scripts/find-browser.mjs')} */
   const { findBrowser, installBrowser } = await import(pathToFileURL(join(cwd, 'scripts/find-browser.mjs')).href)
   assert.equal(await installBrowser(), '')
@@ -172,11 +172,11 @@ describe('in a fresh clone', () => {
   test('an interrupted build is finished in the background, and SIGTERM to npm ends the server', limit, async () => {
     const output = await withServer(
       cwd,
-      async (url, { printed }) => {
+      async (url, { waitForOutput }) => {
         await Promise.all(
           ['pictures.json', 'book/index.html', 'sw.js', 'faultline.html'].map((file) => get(url + file)),
         )
-        await printed(/are ready/)
+        await waitForOutput(/are ready/)
       },
       { signal: 'SIGTERM' },
     )
@@ -184,12 +184,12 @@ describe('in a fresh clone', () => {
   })
 
   test('an unchanged tree is not built again, and SIGKILL to npm ends the server', limit, async () => {
-    const output = await withServer(cwd, (url) => breakTheCluster(cwd, url), { signal: 'SIGKILL' })
+    const output = await withServer(cwd, (url) => playWelcomeScenario(cwd, url), { signal: 'SIGKILL' })
     assert.doesNotMatch(output, /Building|are ready/)
   })
 
   // The tests above run `npm start`, and `.ci/run` runs `npm test`.
-  for (const { command, status } of readmeCommands.filter((each) => !/^npm (start|test)$/.test(each.command))) {
+  for (const { command, status } of readmeCommands.filter((entry) => !/^npm (start|test)$/.test(entry.command))) {
     test(`README: ${command}`, limit, async () => {
       const [program, ...args] = command.split(' ')
       assert.equal(program, 'npm')
@@ -211,7 +211,7 @@ describe('in a fresh clone', () => {
     appendFileSync(join(cwd, 'public/embed.md'), 'Changed.')
     await withServer(cwd, async (url) => {
       assert.match(await get(`${url}embed.md`), /Changed\.$/)
-      await breakTheCluster(cwd, url)
+      await playWelcomeScenario(cwd, url)
     })
   })
 })
@@ -222,7 +222,7 @@ test('a command-line tool installs the packages first, and keeps its JSON output
   assert.equal(JSON.parse(output.stdout).scenario, 'E3')
 })
 
-test('without a network and an npm cache, one sentence gives the reason', limit, async () => {
+test('reports a one-line error if there is no network and no npm cache', limit, async () => {
   const env = { npm_config_registry: 'http://127.0.0.1:9/', npm_config_cache: join(folder, 'empty') }
   const { output, ended } = npm(clone('offline'), ['run', '-s', 'start'], env)
   assert.equal(await ended, 2, output.all)
@@ -232,7 +232,7 @@ test('without a network and an npm cache, one sentence gives the reason', limit,
   )
 })
 
-test('in a folder whose name Vite cannot handle, one sentence gives the reason', limit, async () => {
+test('reports a one-line error in a folder whose name Vite cannot handle', limit, async () => {
   const { output, ended } = npm(clone('C#'), ['run', '-s', 'start'])
   assert.equal(await ended, 2, output.all)
   assert.match(output.all, /^Faultline cannot be built where a folder has # .*C#.*\n$/)

@@ -1,4 +1,4 @@
-/** The embedded MQTT broker and its access rules, under `/room` on the port of an HTTP server. It keeps nothing on disk. */
+/** The embedded MQTT broker and its access rules, served at `/room` of an HTTP server. Stores nothing on disk. */
 import type { EventEmitter } from 'node:events'
 import type { IncomingMessage } from 'node:http'
 import { isIPv4 } from 'node:net'
@@ -9,109 +9,109 @@ import { parseRoomTopic, shortRoomCode, voteTopic } from '../src/runtime/classro
 import { classroomLimits } from '../src/runtime/classroom/messages.ts'
 import { verifyConnectionProof } from '../src/runtime/classroom/signatures.ts'
 
-/** What a phone may send at once, and in each second after that. Whoever sends more is disconnected. */
-const allowed = {
-  packets: { atOnce: 20, perSecond: 5 },
-  bytes: { atOnce: 5 * classroomLimits.studentMessage, perSecond: classroomLimits.studentMessage / 2 },
+/** Rate limits per phone. A client that exceeds them is disconnected. */
+const rateLimits = {
+  packets: { burst: 20, perSecond: 5 },
+  bytes: { burst: 5 * classroomLimits.studentMessage, perSecond: classroomLimits.studentMessage / 2 },
 }
 
 /** Return codes of CONNACK (MQTT 3.1.1 §3.2.2.3). */
-const TAKEN = 2
+const IDENTIFIER_REJECTED = 2
 const NOT_AUTHORIZED = 5
 
-/** A token bucket: whether so much more may be sent now. */
-function allowance({ atOnce, perSecond }: typeof allowed.bytes): (amount: number) => boolean {
-  let [left, atMs] = [atOnce, performance.now()]
+/** Returns a function that takes `amount` tokens and reports whether that stayed within the limit. */
+function createTokenBucket({ burst, perSecond }: typeof rateLimits.bytes): (amount: number) => boolean {
+  let [tokens, atMs] = [burst, performance.now()]
   return (amount) => {
     const nowMs = performance.now()
-    left = Math.min(atOnce, left + ((nowMs - atMs) / 1000) * perSecond) - amount
+    tokens = Math.min(burst, tokens + ((nowMs - atMs) / 1000) * perSecond) - amount
     atMs = nowMs
-    return left >= 0
+    return tokens >= 0
   }
 }
 
-interface Visitor {
-  /** Only the machine that serves the hall opens rooms. */
-  readonly isOfThisMachine: boolean
+interface Session {
+  /** Only the machine that runs the server may open rooms. */
+  readonly isLocal: boolean
   readonly maySend: (packets: number) => boolean
-  /** The four letters of the room whose key it has proven to have. */
-  lectures?: string
-  /** The last topic that it has written to as a phone. */
-  wrote?: string
+  /** Short code of the room whose key this client has proven to hold. Unset for students. */
+  lecturerOf?: string
+  /** The last topic that this student published to. */
+  lastTopic?: string
 }
 
-/** A site whose name was pointed at this machine comes from here, too (DNS rebinding): it is known by that name. */
-function isOfThisMachine({ socket, headers: { host = '' } }: IncomingMessage, name?: string): boolean {
-  const asked = host.replace(/:\d+$/, '').toLowerCase()
-  const isOurName = ['localhost', '[::1]', name?.toLowerCase()].includes(asked) || isIPv4(asked)
-  return isOurName && (socket.remoteAddress === socket.localAddress || socket.remoteAddress === '::1')
+/** Returns true for a request from this machine. Also checks the Host header, to prevent DNS rebinding. */
+function isLocalRequest({ socket, headers: { host = '' } }: IncomingMessage, name?: string): boolean {
+  const hostname = host.replace(/:\d+$/, '').toLowerCase()
+  const isLocalName = ['localhost', '[::1]', name?.toLowerCase()].includes(hostname) || isIPv4(hostname)
+  return isLocalName && (socket.remoteAddress === socket.localAddress || socket.remoteAddress === '::1')
 }
 
-/** Pages of other sites have no business here. A program that is no browser names no origin. */
-const isOfThisPage = ({ headers: { origin, host } }: IncomingMessage): boolean =>
+/** Returns false for pages of other sites. Non-browser clients send no Origin header and are allowed. */
+const isSameOrigin = ({ headers: { origin, host } }: IncomingMessage): boolean =>
   origin === undefined || (URL.canParse(origin) && new URL(origin).host === host)
 
-function mayPublish({ id, closed }: Client, visitor: Visitor, { topic, payload, retain, qos }: PublishPacket): boolean {
+function mayPublish({ id, closed }: Client, session: Session, { topic, payload, retain, qos }: PublishPacket): boolean {
   const { room, phone } = parseRoomTopic(topic) ?? {}
   if (room === undefined || qos === 2) return false
-  if (phone === undefined) return visitor.lectures === room && payload.length <= classroomLimits.broadcast
-  // Its will goes out however much it has sent.
+  if (phone === undefined) return session.lecturerOf === room && payload.length <= classroomLimits.broadcast
+  // The will message is exempt from the rate limit.
   const isWill = closed && payload.length === 0
-  return phone === id && !retain && payload.length <= classroomLimits.studentMessage && (isWill || visitor.maySend(1))
+  return phone === id && !retain && payload.length <= classroomLimits.studentMessage && (isWill || session.maySend(1))
 }
 
-function maySubscribe({ lectures }: Visitor, topic: string): boolean {
+function maySubscribe({ lecturerOf }: Session, topic: string): boolean {
   const { room, phone } = parseRoomTopic(topic) ?? {}
-  if (lectures === undefined) return room !== undefined && phone === undefined
-  return room === lectures || topic === voteTopic(lectures)
+  if (lecturerOf === undefined) return room !== undefined && phone === undefined
+  return room === lecturerOf || topic === voteTopic(lecturerOf)
 }
 
-// Aedes types them as a `const enum`, which nothing can import.
-const refusal = (returnCode: number) =>
+// Aedes declares the return codes as a `const enum`, which cannot be imported.
+const authError = (returnCode: number) =>
   Object.assign<Error, object>(new Error('refused'), { returnCode }) as AuthenticateError
 
-/** `ownName`: this machine's, if it has one. Gives what closes the broker and all its connections. */
-export async function attachBroker(server: Pick<EventEmitter, 'on'>, ownName?: string): Promise<() => Promise<void>> {
-  const visitors = new WeakMap<Client, Visitor>()
-  /** By its four letters, the whole code of each room. It outlasts the connection: nobody slips in while the lecturer's page is loaded again. */
+/** Attaches the broker to a server. `hostName` is this machine's name. Returns a function that closes the broker. */
+export async function attachBroker(server: Pick<EventEmitter, 'on'>, hostName?: string): Promise<() => Promise<void>> {
+  const sessions = new WeakMap<Client, Session>()
+  /** Full room code by short code. Outlives the connection, so a room cannot be hijacked while the lecturer reloads. */
   const owners = new Map<string, string>()
   const broker = await Aedes.createBroker({
     connectTimeout: 10_000,
-    // A phone that does not read holds up what is said to all, but no longer than this.
+    // Limits how long a phone that stops reading can delay a broadcast.
     drainTimeout: 3000,
-    // Nothing is kept for anybody: no session, no will with something in it, no connection that is silent for ever.
+    // Hold no client state: require a clean session, a keepalive and an empty will.
     preConnect(_client, { clean, keepalive, will }, done) {
-      const isPlain = clean === true && Boolean(keepalive) && !will?.payload.length
-      // Without an error Aedes would leave it connected.
-      done(isPlain ? null : new Error('not allowed'), isPlain)
+      const isStateless = clean === true && Boolean(keepalive) && !will?.payload.length
+      // Without an error, Aedes would keep the connection open.
+      done(isStateless ? null : new Error('not allowed'), isStateless)
     },
     authenticate(client, name, password, done) {
       if (name === undefined) return done(null, true)
-      const visitor = visitors.get(client)
-      const code = visitor?.isOfThisMachine ? verifyConnectionProof(String(password), client.id) : undefined
-      if (!visitor || code === undefined) return done(refusal(NOT_AUTHORIZED), false)
+      const session = sessions.get(client)
+      const code = session?.isLocal ? verifyConnectionProof(String(password), client.id) : undefined
+      if (!session || code === undefined) return done(authError(NOT_AUTHORIZED), false)
       const room = shortRoomCode(code)
-      if ((owners.get(room) ?? code) !== code) return done(refusal(TAKEN), false)
+      if ((owners.get(room) ?? code) !== code) return done(authError(IDENTIFIER_REJECTED), false)
       owners.set(room, code)
-      visitor.lectures = room
+      session.lecturerOf = room
       done(null, true)
     },
     authorizePublish(client, packet, done) {
-      const visitor = client && visitors.get(client)
-      if (!client || !visitor || !mayPublish(client, visitor, packet)) return done(new Error('not allowed'))
-      if (visitor.lectures === undefined) visitor.wrote = packet.topic
+      const session = client && sessions.get(client)
+      if (!client || !session || !mayPublish(client, session, packet)) return done(new Error('not allowed'))
+      if (session.lecturerOf === undefined) session.lastTopic = packet.topic
       done(null)
     },
     authorizeSubscribe(client, subscription, done) {
-      const visitor = visitors.get(client)
-      // Each subscription is answered with the retained message, so it costs more.
-      if (!visitor || (visitor.lectures === undefined && !visitor.maySend(5))) return done(new Error('too many'))
-      done(null, maySubscribe(visitor, subscription.topic) ? subscription : null)
+      const session = sessions.get(client)
+      // A subscription costs more tokens, because it is answered with the retained message.
+      if (!session || (session.lecturerOf === undefined && !session.maySend(5))) return done(new Error('too many'))
+      done(null, maySubscribe(session, subscription.topic) ? subscription : null)
     },
   })
-  // Whoever leaves without a will is gone all the same.
+  // Publish the empty "left" message for clients that disconnect without a will.
   broker.on('clientDisconnect', (client) => {
-    const topic = visitors.get(client)?.wrote
+    const topic = sessions.get(client)?.lastTopic
     if (topic === undefined) return
     broker.publish({ cmd: 'publish', topic, payload: '', qos: 0, dup: false, retain: false }, () => undefined)
   })
@@ -121,17 +121,17 @@ export async function attachBroker(server: Pick<EventEmitter, 'on'>, ownName?: s
     handleProtocols: () => 'mqtt',
   })
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-    const isOwn = isOfThisMachine(request, ownName)
-    const isFull = sockets.clients.size >= classroomLimits.phones + (isOwn ? 100 : 0)
-    if (request.url !== '/room' || !isOfThisPage(request) || isFull) return void socket.destroy()
+    const isLocal = isLocalRequest(request, hostName)
+    const isFull = sockets.clients.size >= classroomLimits.phones + (isLocal ? 100 : 0)
+    if (request.url !== '/room' || !isSameOrigin(request) || isFull) return void socket.destroy()
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
-      const visitor: Visitor = { isOfThisMachine: isOwn, maySend: allowance(allowed.packets) }
-      const maySendBytes = allowance(allowed.bytes)
-      // Before the broker reads it: it would collect a packet of any length, and answer any number of pings.
+      const session: Session = { isLocal, maySend: createTokenBucket(rateLimits.packets) }
+      const maySendBytes = createTokenBucket(rateLimits.bytes)
+      // Limit bytes before the broker parses them: it would buffer any packet size and answer any number of pings.
       webSocket.on('message', (data: Buffer) => {
-        if (visitor.lectures === undefined && !maySendBytes(data.length + 20)) webSocket.terminate()
+        if (session.lecturerOf === undefined && !maySendBytes(data.length + 20)) webSocket.terminate()
       })
-      visitors.set(broker.handle(createWebSocketStream(webSocket), request), visitor)
+      sessions.set(broker.handle(createWebSocketStream(webSocket), request), session)
     })
   })
   return () =>

@@ -1,8 +1,8 @@
 /** Empties `dist` and builds the app into it, with its prerendered first screen. */
 import { join } from 'node:path'
 import { build } from 'vite'
-import { writeOpening } from './prerender.mjs'
+import { prerenderFirstScreen } from './prerender.mjs'
 import { root } from './process.mjs'
 
 await build({ root, logLevel: 'warn' })
-await writeOpening(join(root, 'dist'))
+await prerenderFirstScreen(join(root, 'dist'))

@@ -1,49 +1,49 @@
 /**
- * Writes the book into `dist/book`: a page for each chapter, with all its prose and each figure's telling moment, drawn without a browser.
- * Its script is built apart from the lab's, which it needs little of. `node scripts/build-book.mjs 4 8` writes these chapters alone.
+ * Renders the book into `dist/book`: one static page per chapter, with a still image of each figure. The book's script
+ * is bundled separately from the app. `node scripts/build-book.mjs 4 8` builds only those chapters.
  */
 import { copyFileSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'vite'
-import { documentOf, earlyScript, sourceOf } from './config/book-page.js'
-import { hashOf, policy } from './config/csp.js'
+import { renderBookDocument, inlineHeadScript, getMarkdownPath } from './config/book-page.js'
+import { cspHash, buildCsp } from './config/csp.js'
 import { installBlankDom } from './dom-shim.mjs'
 import { root } from './process.mjs'
 import { buildForNode } from './build-cli.mjs'
 
 const folder = join(root, 'dist/book')
-const program = join(root, '.cache/book')
+const bundleDir = join(root, '.cache/book')
 
-/** @returns {Promise<string>} what a page's head loads of it */
+/** @returns {Promise<string>} the HTML tags that load the script and its assets */
 async function buildScript() {
-  const outcome = await build({
+  const result = await build({
     root,
     mode: 'book',
     logLevel: 'warn',
     build: {
       emptyOutDir: false,
-      // The size budget reads it.
+      // Read by the bundle size check.
       manifest: '.vite/book.json',
       copyPublicDir: false,
       cssCodeSplit: false,
       rolldownOptions: {
         input: { book: join(root, 'src/features/book/static/main.ts') },
-        // What the lab loads later, the book needs at once.
+        // The book statically imports modules that the app loads lazily.
         checks: { ineffectiveDynamicImport: false },
-        // What is imported and not used stays out, and with it React and the lab's state.
+        // Drop unused imports, which keeps React and the app's stores out of the bundle.
         treeshake: { moduleSideEffects: (id) => id.endsWith('.css') },
       },
     },
   })
-  if (!('output' in outcome)) throw new Error('One build has one output')
-  const { output } = outcome
+  if (!('output' in result)) throw new Error('Expected a single build output')
+  const { output } = result
   const [entry] = output
-  const named = (/** @type {RegExp} */ pattern) =>
+  const findFiles = (/** @type {RegExp} */ pattern) =>
     output.map(({ fileName }) => fileName).filter((file) => pattern.test(file))
   return [
-    ...named(/\.css$/).map((file) => `<link rel="stylesheet" href="../${file}">`),
-    ...named(/next-latin-wght-normal/).map(
+    ...findFiles(/\.css$/).map((file) => `<link rel="stylesheet" href="../${file}">`),
+    ...findFiles(/next-latin-wght-normal/).map(
       (file) => `<link rel="preload" as="font" type="font/woff2" crossorigin href="../${file}">`,
     ),
     `<script type="module" src="../${entry.fileName}"></script>`,
@@ -51,26 +51,28 @@ async function buildScript() {
   ].join('\n')
 }
 
-// A still says in attributes how large its parts are, and all its markup is ours.
-const own = policy({ 'script-src': `'self' ${hashOf(earlyScript)}`, 'style-src-attr': "'unsafe-inline'" })
-const loads = await buildScript()
-const head = `<meta http-equiv="Content-Security-Policy" content="${own}">\n${loads}`
+// Still images set their sizes in style attributes. That is safe, because we generate all of their markup.
+const csp = buildCsp({ 'script-src': `'self' ${cspHash(inlineHeadScript)}`, 'style-src-attr': "'unsafe-inline'" })
+const assetTags = await buildScript()
+const head = `<meta http-equiv="Content-Security-Policy" content="${csp}">\n${assetTags}`
 
-await buildForNode([join(root, 'src/features/book/static/pages.tsx')], program)
+await buildForNode([join(root, 'src/features/book/static/pages.tsx')], bundleDir)
 installBlankDom()
-/** @type {{ names: string[], pageOf: (name: string, hasStills: boolean) => Promise<Parameters<typeof documentOf>[0] & { chapter?: object }> }} */
-const { names, pageOf } = await import(pathToFileURL(join(program, 'pages.js')).href)
-const wanted = process.argv.slice(2)
+/** @type {{ bookPageNames: string[], renderBookPage: (name: string, withStills: boolean) => Promise<Parameters<typeof renderBookDocument>[0] & { chapter?: object }> }} */
+const { bookPageNames, renderBookPage } = await import(pathToFileURL(join(bundleDir, 'pages.js')).href)
+const selected = process.argv.slice(2)
 const chapters = []
 mkdirSync(folder, { recursive: true })
-for (const name of names.filter((each) => wanted.length === 0 || wanted.includes(each.split('-')[0] ?? ''))) {
-  const page = await pageOf(name, true)
-  writeFileSync(join(folder, `${name}.html`), documentOf(page, head))
+for (const name of bookPageNames.filter(
+  (page) => selected.length === 0 || selected.includes(page.split('-')[0] ?? ''),
+)) {
+  const page = await renderBookPage(name, true)
+  writeFileSync(join(folder, `${name}.html`), renderBookDocument(page, head))
   if (!page.chapter) continue
   chapters.push(page.chapter)
-  copyFileSync(sourceOf(name), join(folder, `${name}.md`))
+  copyFileSync(getMarkdownPath(name), join(folder, `${name}.md`))
 }
-if (existsSync(sourceOf('format'))) copyFileSync(sourceOf('format'), join(folder, 'format.md'))
-// For the page that is one file.
+if (existsSync(getMarkdownPath('format'))) copyFileSync(getMarkdownPath('format'), join(folder, 'format.md'))
+// Used by the single-file build.
 writeFileSync(join(folder, 'chapters.json'), JSON.stringify(chapters))
-rmSync(program, { recursive: true, force: true })
+rmSync(bundleDir, { recursive: true, force: true })

@@ -3,14 +3,14 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { build, normalizePath } from 'vite'
-import { interpreterInline } from './config/inline-quickjs.js'
-import { hashOf, policy, reactAriaStyle, webAssembly } from './config/csp.js'
+import { inlineQuickJsPlugin } from './config/inline-quickjs.js'
+import { cspHash, buildCsp, reactAriaStyleHash, wasmEvalSource } from './config/csp.js'
 import { root } from './process.mjs'
 
 const workerPattern = /new Worker\(new URL\('(\.[^']+)', import\.meta\.url\), \{ type: 'module' \}\)/
 
 /**
- * A file that is opened from a disk may load no other, not even as a worker: each is put into the page as text.
+ * Inlines each worker's code, because a page opened from disk cannot load other files.
  * @type {import('vite').Plugin}
  */
 const inlineWorkers = {
@@ -19,7 +19,7 @@ const inlineWorkers = {
   transform(code, id) {
     if (!/\/src\/[^?]+$/.test(normalizePath(id)) || !code.includes('new Worker(')) return undefined
     const file = workerPattern.exec(code)?.[1]
-    if (file === undefined) throw new Error(`${id} makes its worker in a way that cannot be put into one file`)
+    if (file === undefined) throw new Error(`${id} creates a worker in a way that cannot be inlined`)
     return {
       code: `import InlineWorker from '${file}?worker&inline'\n${code.replace(workerPattern, 'new InlineWorker()')}`,
       map: null,
@@ -29,14 +29,14 @@ const inlineWorkers = {
 
 /** @returns {Promise<string>} HTML */
 async function buildSingleFile() {
-  const outcome = await build({
+  const result = await build({
     root,
     mode: 'single-file',
     logLevel: 'warn',
-    plugins: [inlineWorkers, interpreterInline()],
+    plugins: [inlineWorkers, inlineQuickJsPlugin()],
     worker: {
       format: 'iife',
-      plugins: () => [interpreterInline()],
+      plugins: () => [inlineQuickJsPlugin()],
       rolldownOptions: { output: { codeSplitting: false } },
     },
     build: {
@@ -48,33 +48,39 @@ async function buildSingleFile() {
       rolldownOptions: { output: { codeSplitting: false } },
     },
   })
-  if (!('output' in outcome)) throw new Error('One build has one output')
-  /** @param {string} ending */
-  const only = (ending) => {
-    const [file, ...more] = outcome.output.filter(({ fileName }) => fileName.endsWith(ending))
-    if (!file || more.length > 0) throw new Error(`The page in one file needs one *${ending}`)
+  if (!('output' in result)) throw new Error('Expected a single build output')
+  /** @param {string} extension */
+  const getOnlyOutput = (extension) => {
+    const [file, ...more] = result.output.filter(({ fileName }) => fileName.endsWith(extension))
+    if (!file || more.length > 0) throw new Error(`The single-file build needs exactly one *${extension}`)
     return file.type === 'chunk' ? file.code : String(file.source)
   }
-  return inOne(only('.html'), only('.js'), only('.css'))
+  return inlineIntoHtml(getOnlyOutput('.html'), getOnlyOutput('.js'), getOnlyOutput('.css'))
 }
 
-/** What would end a script is written another way, which means the same within its strings. @param {string} code */
-const contained = (code) => code.replaceAll(/<(?=\/script|!--)/gi, String.raw`\u003c`)
+/**
+ * Escapes sequences that would end an inline script, without changing the strings that contain them.
+ * @param {string} code
+ */
+const escapeScript = (code) => code.replaceAll(/<(?=\/script|!--)/gi, String.raw`\u003c`)
 
-/** What `src/ui/browser/inlined-asset.ts` reads. @param {string} id @param {string} file in `dist` */
-const packed = (id, file) =>
+/**
+ * Embeds a gzipped file for `readInlinedAsset`.
+ * @param {string} id @param {string} file in `dist`
+ */
+const inlineAsset = (id, file) =>
   `<script type="text/plain" id="${id}">${gzipSync(readFileSync(join(root, 'dist', file))).toString('base64')}</script>`
 
 /** @param {string} html @param {string} code @param {string} css */
-function inOne(html, code, css) {
-  const script = contained(code)
+function inlineIntoHtml(html, code, css) {
+  const script = escapeScript(code)
   const icon = readFileSync(join(root, 'public/icon.svg')).toString('base64')
-  const own = {
-    'script-src': `${hashOf(script)} ${webAssembly}`,
-    'style-src': `${hashOf(css)} ${reactAriaStyle}`,
+  const directives = {
+    'script-src': `${cspHash(script)} ${wasmEvalSource}`,
+    'style-src': `${cspHash(css)} ${reactAriaStyleHash}`,
     'img-src': 'data: blob:',
     'font-src': 'data:',
-    // A picture takes its fonts along, and the interpreter of programs is read from its address.
+    // Image export fetches the fonts, and the interpreter is fetched too, both from data URLs.
     'connect-src': 'data:',
     'worker-src': 'blob:',
     'manifest-src': "'none'",
@@ -83,21 +89,21 @@ function inOne(html, code, css) {
   const changes = [
     [
       /<meta http-equiv="Content-Security-Policy"[^>]*>/,
-      `<meta http-equiv="Content-Security-Policy" content="${policy(own)}">`,
+      `<meta http-equiv="Content-Security-Policy" content="${buildCsp(directives)}">`,
     ],
     [/<link rel="icon"[^>]*>/, `<link rel="icon" href="data:image/svg+xml;base64,${icon}">`],
     [/<link rel="manifest"[^>]*>/, ''],
-    // It reaches no network, so it has no broker either.
+    // The single-file build has no network access, so it cannot use a broker.
     [/<meta name="faultline-broker"[^>]*>|$/, ''],
     [/<link rel="stylesheet"[^>]*>/, `<style>${css}</style>`],
     [
       /<script type="module"[^>]*><\/script>/,
-      `${packed('pictures', 'pictures.json')}${packed('book', 'book/chapters.json')}<script type="module">${script}</script>`,
+      `${inlineAsset('pictures', 'pictures.json')}${inlineAsset('book', 'book/chapters.json')}<script type="module">${script}</script>`,
     ],
   ]
-  return changes.reduce((page, [pattern, by]) => {
+  return changes.reduce((page, [pattern, replacement]) => {
     if (!pattern.test(page)) throw new Error(`The page has no ${pattern}`)
-    return page.replace(pattern, () => by)
+    return page.replace(pattern, () => replacement)
   }, html)
 }
 

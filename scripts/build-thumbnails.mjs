@@ -1,4 +1,4 @@
-/** Draws the small pictures of the library without a browser, and puts them beside the built page. */
+/** Renders the library's thumbnails without a browser, into `dist/pictures.json`. */
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -6,10 +6,10 @@ import { installBlankDom } from './dom-shim.mjs'
 import { root } from './process.mjs'
 import { buildForNode } from './build-cli.mjs'
 
-const program = join(root, '.cache/pictures')
+const bundleDir = join(root, '.cache/pictures')
 
-await buildForNode([join(root, 'src/features/library/thumbnails/render-thumbnails.ts')], program)
+await buildForNode([join(root, 'src/features/library/thumbnails/render-thumbnails.ts')], bundleDir)
 installBlankDom()
-const { thumbnails } = await import(pathToFileURL(join(program, 'draw.js')).href)
+const { renderAllThumbnails: thumbnails } = await import(pathToFileURL(join(bundleDir, 'render-thumbnails.js')).href)
 writeFileSync(join(root, 'dist/pictures.json'), JSON.stringify(await thumbnails()))
-rmSync(program, { recursive: true, force: true })
+rmSync(bundleDir, { recursive: true, force: true })

@@ -9,23 +9,22 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { lock } from 'proper-lockfile'
-import { buildPrograms } from './build-cli.mjs'
-import { root, run } from './process.mjs'
+import { buildCli } from './build-cli.mjs'
+import { root, runProcess } from './process.mjs'
 import { writeServiceWorker } from './service-worker.mjs'
-import { listFiles, sourceDigest } from './source-digest.mjs'
+import { listFiles, hashSources } from './source-digest.mjs'
 
 const dist = join(root, 'dist')
-/** Written after each stage, so an interrupted stage is never reused. */
+/** Records the last completed build stage, so that an interrupted stage is never reused. */
 const recordFile = join(dist, '.vite/build.json')
 
-/** The files and folders in `dist` that the second stage writes. */
-const lateOutputs = ['pictures.json', 'book', 'sw.js', 'faultline.html']
+const secondStageOutputs = ['pictures.json', 'book', 'sw.js', 'faultline.html']
 
 /** @typedef {'nothing' | 'app' | 'site'} Stage the last stage that was completed */
 
-/** Identifies the input of a build: the sources, and the variables that `vite.config.ts` reads. */
+/** Returns a key for the build's inputs: the sources, and the variables that `vite.config.ts` reads. */
 const currentInput = () =>
-  JSON.stringify([sourceDigest(), process.env['FAULTLINE_URL'], process.env['FAULTLINE_BROKER']])
+  JSON.stringify([hashSources(), process.env['FAULTLINE_URL'], process.env['FAULTLINE_BROKER']])
 
 /** Returns a file's size in bytes, or undefined if it is missing. @param {string} file relative to `dist` */
 const sizeOf = (file) => statSync(join(dist, file), { throwIfNoEntry: false })?.size
@@ -56,7 +55,7 @@ function recordStage(input, stage) {
  */
 async function withDistLocked(isNeeded, build, onWait) {
   mkdirSync(join(root, '.cache'), { recursive: true })
-  // A laptop that sleeps during a build loses the lock. That is no reason to stop.
+  // A laptop that sleeps during a build loses the lock. The build can safely continue.
   const options = { realpath: false, stale: 5000, onCompromised: () => undefined }
   for (let attempt = 0; isNeeded(); attempt++) {
     const unlock = await lock(join(root, '.cache/dist'), options).catch((error) => {
@@ -72,7 +71,7 @@ async function withDistLocked(isNeeded, build, onWait) {
 async function runStep(script) {
   // The steps allocate many short-lived objects.
   const args = ['--max-semi-space-size=64', join(root, 'scripts', script)]
-  const problem = await run(process.execPath, args, { limitMinutes: 20, detached: false })
+  const problem = await runProcess(process.execPath, args, { limitMinutes: 20, detached: false })
   if (problem) throw new Error(`The build failed in scripts/${script}: ${problem}.`)
 }
 
@@ -116,7 +115,7 @@ export async function buildSite({ force = false, log }) {
   /** @param {string} path */
   function whenBuilt(path) {
     const name = path.split('/')[1] ?? ''
-    return lateOutputs.includes(name) ? (steps.get(name) ?? done) : undefined
+    return secondStageOutputs.includes(name) ? (steps.get(name) ?? done) : undefined
   }
   return { isComplete: !isIncomplete(), whenBuilt, done }
 }
@@ -125,7 +124,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   try {
     const { done } = await buildSite({ force: true })
     await done
-    await buildPrograms()
+    await buildCli()
   } catch (error) {
     console.error(error instanceof Error ? error.message : error)
     process.exit(2)

@@ -1,4 +1,4 @@
-/** The size budgets: JavaScript for the first paint and the first scenario; for a chapter's first figure; for the workshop. */
+/** Checks the JavaScript size budgets of the first paint, a chapter's first figure and the workshop. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -6,15 +6,15 @@ import { findProtocolFolder } from './config/protocol-ids.js'
 import { root } from './process.mjs'
 
 const limitKiB = 250
-/** 450 kB. */
+/** The workshop's budget of 450 kB, in KiB. */
 const workshopLimitKiB = 439
 
 const scenarios = join(root, 'src/content/scenarios')
 const firstScenario = readdirSync(scenarios).find((name) => /^e3-[^.]+\.ts$/.test(name))
 if (!firstScenario) throw new Error(`The page opens on E3, but ${scenarios} has no e3-….ts`)
 
-/** What the page needs before anything moves: its entry, the scenario that it opens on, and that one's protocol. */
-const needed = [
+/** The entry point, the default scenario and its protocol. */
+const firstPaintModules = [
   'index.html',
   `src/content/scenarios/${firstScenario}`,
   'src/content/protocols/primary-backup/protocol.ts',
@@ -23,19 +23,22 @@ const needed = [
 /** @typedef {Record<string, { file: string, name?: string, imports?: string[] }>} Manifest */
 
 /** @param {string} name @returns {Manifest} */
-const manifestOf = (name) => JSON.parse(readFileSync(join(root, 'dist/.vite', name), 'utf8'))
-const [lab, book] = [manifestOf('manifest.json'), manifestOf('book.json')]
+const readManifest = (name) => JSON.parse(readFileSync(join(root, 'dist/.vite', name), 'utf8'))
+const [app, book] = [readManifest('manifest.json'), readManifest('book.json')]
 
-/** The chunks of these modules, and all that those import statically. @param {Manifest} manifest @param {readonly string[]} keys */
-function chunksOf(manifest, keys) {
-  // What is no chunk of its own is inside one of the others.
+/**
+ * Returns the chunks of these modules and their transitive static imports.
+ * @param {Manifest} manifest @param {readonly string[]} keys
+ */
+function collectChunks(manifest, keys) {
+  // A module without its own chunk is contained in one of the others.
   const chunks = new Set(keys.filter((key) => key in manifest))
   for (const key of chunks) for (const next of manifest[key]?.imports ?? []) chunks.add(next)
   return [...chunks]
 }
 
 /** @param {Manifest} manifest @param {readonly string[]} keys */
-const sizesOf = (manifest, keys) =>
+const getGzipSizes = (manifest, keys) =>
   keys
     .map((key) => manifest[key]?.file ?? key)
     .map((file) => ({
@@ -44,18 +47,21 @@ const sizesOf = (manifest, keys) =>
     }))
 
 /** @param {readonly { kiB: number }[]} sizes */
-const totalOf = (sizes) => sizes.reduce((sum, { kiB }) => sum + kiB, 0)
-/** @param {number} kiB @param {string} what */
-const tell = (kiB, what) => console.log(`${kiB.toFixed(1).padStart(7)} KiB  ${what}`)
+const sumKiB = (sizes) => sizes.reduce((sum, { kiB }) => sum + kiB, 0)
+/** @param {number} kiB @param {string} label */
+const printSize = (kiB, label) => console.log(`${kiB.toFixed(1).padStart(7)} KiB  ${label}`)
 
-/** @param {number} kiB @param {string} what @param {number} mostKiB */
-function hold(kiB, what, mostKiB) {
-  tell(kiB, `${what}, gzip; budget ${Math.round(mostKiB)}`)
-  if (kiB > mostKiB) process.exitCode = 1
+/** @param {number} kiB @param {string} label @param {number} budgetKiB */
+function checkBudget(kiB, label, budgetKiB) {
+  printSize(kiB, `${label}, gzip; budget ${Math.round(budgetKiB)}`)
+  if (kiB > budgetKiB) process.exitCode = 1
 }
 
-/** The book's script, and the protocol of the first scenario that a chapter's page holds. @param {string} page */
-function neededBy(page) {
+/**
+ * Returns the book's entry point and the protocol modules of a chapter's first scenario.
+ * @param {string} page
+ */
+function getChapterModules(page) {
   const protocol = /"origins":.*?"protocol":"([\w-]+)"/.exec(readFileSync(join(root, 'dist/book', page), 'utf8'))?.[1]
   if (protocol === undefined) throw new Error(`dist/book/${page} names no protocol`)
   return [
@@ -66,18 +72,20 @@ function neededBy(page) {
   ]
 }
 
-const first = chunksOf(lab, needed)
-const editor = Object.keys(lab).find((key) => lab[key]?.name === 'codemirror')
+const first = collectChunks(app, firstPaintModules)
+const editor = Object.keys(app).find((key) => app[key]?.name === 'codemirror')
 if (!editor) throw new Error('The build has no chunk named codemirror: see scripts/config/chunks.js')
 const workshop = [editor, 'src/core/sandbox/load-program.ts', 'node_modules/quickjs-wasi/quickjs.wasm']
-const early = workshop.find((key) => first.includes(key))
-if (early) throw new Error(`The first paint loads ${early}, which only the workshop needs`)
+const leaked = workshop.find((key) => first.includes(key))
+if (leaked) throw new Error(`The first paint loads ${leaked}, which only the workshop needs`)
 
-const sizes = sizesOf(lab, first)
+const sizes = getGzipSizes(app, first)
 const pages = readdirSync(join(root, 'dist/book')).filter((name) => /^\d.*\.html$/.test(name))
-const bookKiB = Math.max(...pages.map((page) => totalOf(sizesOf(book, chunksOf(book, neededBy(page))))))
+const bookKiB = Math.max(
+  ...pages.map((page) => sumKiB(getGzipSizes(book, collectChunks(book, getChapterModules(page))))),
+)
 
-for (const { file, kiB } of sizes) tell(kiB, file)
-hold(totalOf(sizes), 'JavaScript for first paint and first scenario', limitKiB)
-hold(bookKiB, 'JavaScript for the first figure of the chapter that needs most', totalOf(sizes))
-hold(totalOf(sizesOf(lab, workshop)), 'the editor and the interpreter of the workshop', workshopLimitKiB)
+for (const { file, kiB } of sizes) printSize(kiB, file)
+checkBudget(sumKiB(sizes), 'JavaScript for first paint and first scenario', limitKiB)
+checkBudget(bookKiB, 'JavaScript for the first figure of the chapter that needs most', sumKiB(sizes))
+checkBudget(sumKiB(getGzipSizes(app, workshop)), 'the editor and the interpreter of the workshop', workshopLimitKiB)

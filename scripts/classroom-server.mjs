@@ -4,23 +4,23 @@ import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import { Router } from 'express'
 import { root } from './process.mjs'
-import { appPath, createSiteServer } from './server.mjs'
+import { appPathPattern, createSiteServer } from './server.mjs'
 
-/** Bridges of containers and virtual machines, and tunnels: no phone is there. */
-const virtual = /^(docker|br-|veth|virbr|vmnet|vbox|vEthernet|VirtualBox|VMware|u?tun|tap|wg|tailscale|zt)/i
+/** Container bridges, VM networks and tunnels, which phones cannot reach. */
+const virtualInterface = /^(docker|br-|veth|virbr|vmnet|vbox|vEthernet|VirtualBox|VMware|u?tun|tap|wg|tailscale|zt)/i
 
 /**
- * This machine's IPv4 addresses, the likeliest for a phone first.
+ * Returns this machine's IPv4 addresses, with the one most likely to be reachable from phones first.
  * @param {NodeJS.Dict<Pick<import('node:os').NetworkInterfaceInfo, 'address' | 'family' | 'internal'>[]>} interfaces
  */
-export function addressesForPhones(interfaces = networkInterfaces()) {
+export function getLanAddresses(interfaces = networkInterfaces()) {
   return Object.entries(interfaces)
     .flatMap(([name, all = []]) =>
       all
         .filter(({ family, internal }) => family === 'IPv4' && !internal)
         .map(({ address }) => ({
           address,
-          rank: virtual.test(name) || address.startsWith('169.254.') ? 2 : /^(wl|wi-?fi)/i.test(name) ? 0 : 1,
+          rank: virtualInterface.test(name) || address.startsWith('169.254.') ? 2 : /^(wl|wi-?fi)/i.test(name) ? 0 : 1,
         })),
     )
     .toSorted((a, b) => a.rank - b.rank)
@@ -37,9 +37,9 @@ const classroomRoutes = (folder, address) =>
     .get('/room', (_request, response) => response.redirect('/?room'))
     // oxlint-disable-next-line oxc/no-async-endpoint-handlers -- Express 5 handles rejected promises
     .use(async (request, response, next) => {
-      if (!appPath.test(request.path) || !['GET', 'HEAD'].includes(request.method)) return next()
+      if (!appPathPattern.test(request.path) || !['GET', 'HEAD'].includes(request.method)) return next()
       // Looked up for each request, because a laptop changes networks on the way to the lecture.
-      const host = address ?? addressesForPhones()[0]
+      const host = address ?? getLanAddresses()[0]
       const tags = [
         '<meta name="faultline-broker" content="/room">',
         host && `<meta name="faultline-address" content="http://${host}:${request.socket.localPort}/">`,
@@ -51,7 +51,7 @@ const classroomRoutes = (folder, address) =>
 /**
  * Like `createSiteServer`, with the broker attached.
  * @param {Omit<NonNullable<Parameters<typeof createSiteServer>[0]>, 'routes'> & { address?: string | undefined }} options
- *   `address` is the host that phones use, if the first of `addressesForPhones()` is not the right one
+ *   `address` is the host that phones use, if the first of `getLanAddresses()` is not the right one
  */
 export async function createClassroomServer({ address, folder = join(root, 'dist'), ...options }) {
   // The broker shares the app's TypeScript code for room codes and signatures.

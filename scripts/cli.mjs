@@ -1,8 +1,8 @@
-/** Runs a program without a screen: `cli.mjs sim …`. Standard output belongs to the program. */
+/** Builds and runs a command-line tool: `cli.mjs sim …`. Only the tool writes to standard output. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { buildPrograms } from './build-cli.mjs'
+import { buildCli } from './build-cli.mjs'
 import { version } from './version.mjs'
 
 const [, , name = '', ...args] = process.argv
@@ -12,13 +12,13 @@ if (args.includes('--version')) {
   process.exit()
 }
 
-const program = join(await buildPrograms(), `${name}.js`)
+const program = join(await buildCli(), `${name}.js`)
 if (!existsSync(program)) {
   console.error(`There is no program '${name}': src/cli/${name}.ts is missing.`)
   process.exit(2)
 }
 
-// A relative file name means what it meant where the command was typed; npm runs scripts in the project's folder.
+// npm runs scripts in the project root. Go back, so that relative paths resolve as the user expects.
 process.chdir(process.env['INIT_CWD'] ?? process.cwd())
 process.argv = [process.execPath, program, ...args]
 await import(pathToFileURL(program).href)

@@ -167,8 +167,8 @@ test.each(['docs/scenario-format.md', 'docs/program-api.md'])(
     expect(scenarios).not.toEqual([])
     for (const scenario of scenarios) {
       const protocol = await loadProtocolFor(scenario)
-      for (const each of [scenario, ...(scenario.variants ?? []).map(({ id }) => applyVariant(scenario, id))]) {
-        expect(runToEnd(each, protocol).expectationResults.filter(({ met }) => !met)).toEqual([])
+      for (const variant of [scenario, ...(scenario.variants ?? []).map(({ id }) => applyVariant(scenario, id))]) {
+        expect(runToEnd(variant, protocol).expectationResults.filter(({ met }) => !met)).toEqual([])
       }
     }
   },

@@ -6,7 +6,7 @@ const POLL_MS = 200
 /** @param {number} pid */
 function isRunning(pid) {
   try {
-    // A process that has ended still accepts signals until its parent has collected it.
+    // A zombie process still accepts signals until its parent reaps it.
     const status = `/proc/${pid}/status`
     return process.kill(pid, 0) && !(existsSync(status) && /^State:\s+Z/m.test(readFileSync(status, 'utf8')))
   } catch (error) {

@@ -1,17 +1,20 @@
-/** Finds a Chromium or Chrome for the browser tests, and gets one if there is none. */
+/** Finds Chromium or Chrome for the browser tests, and installs one if necessary. */
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
-import { npm, run } from './process.mjs'
+import { runNpm, runProcess } from './process.mjs'
 
 const { env, platform } = process
 
-/** Chromium without a window's own: a page costs it a third of the processor's time. */
-const SHELL = 'chromium-headless-shell'
-const namesOnPath = [SHELL, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome']
+/** Preferred, because it uses a third of the CPU time per page. */
+const HEADLESS_SHELL = 'chromium-headless-shell'
+const namesOnPath = [HEADLESS_SHELL, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome']
 
-/** @returns {string[]} where a browser usually is; not all of them exist */
-function usualPlaces() {
+/**
+ * Lists the usual install locations.
+ * @returns {string[]} where a browser usually is; not all of them exist
+ */
+function getCandidatePaths() {
   const folders = (env['PATH'] ?? '').split(delimiter)
   const onPath = folders.flatMap((folder) => namesOnPath.map((name) => join(folder, name)))
   switch (platform) {
@@ -34,34 +37,34 @@ function usualPlaces() {
 }
 
 /**
- * On Linux a browser may be there and still lack the libraries to start. Elsewhere it brings its own, and asking
- * Chrome for its version opens a window on Windows.
+ * Checks that a browser exists and, on Linux, that it starts: it may lack shared libraries there. Elsewhere it bundles
+ * them, and on Windows `--version` would open a window.
  * @param {string} path
  */
-const starts = (path) =>
+const canLaunch = (path) =>
   existsSync(path) && (platform !== 'linux' || spawnSync(path, ['--version'], { timeout: 20_000 }).status === 0)
 
 /** @returns {Promise<string | undefined>} the path of a browser that starts */
 export async function findBrowser() {
-  const named = [env['CHROME_PATH'], env['CHROMIUM_PATH']].filter((path) => path !== undefined)
-  const installed = [...named, ...usualPlaces()].find(starts)
+  const fromEnv = [env['CHROME_PATH'], env['CHROMIUM_PATH']].filter((path) => path !== undefined)
+  const installed = [...fromEnv, ...getCandidatePaths()].find(canLaunch)
   if (installed) return installed
   const { chromium } = await import('@playwright/test')
-  return [chromium.executablePath()].find(starts)
+  return [chromium.executablePath()].find(canLaunch)
 }
 
-/** As root on Debian there is one more way. */
+/** Returns true if `apt-get` is available and the process runs as root. */
 const hasApt = () =>
   platform === 'linux' && process.getuid?.() === 0 && spawnSync('apt-get', ['--version']).status === 0
 
 /**
- * Asks for no network when a browser is there.
+ * Installs a browser unless one is found, in which case no network is used.
  * @returns {Promise<string>} what went wrong, in words; empty if nothing did
  */
 export async function installBrowser() {
   if (await findBrowser()) return ''
   console.log('No Chromium or Chrome found: downloading one (once) …')
-  await npm(['exec', '--', 'playwright', 'install', '--no-shell', 'chromium'], {
+  await runNpm(['exec', '--', 'playwright', 'install', '--no-shell', 'chromium'], {
     limitMinutes: 3,
     env: { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '15000' },
   })
@@ -69,10 +72,10 @@ export async function installBrowser() {
   if (hasApt()) {
     console.log('That gave none that starts: installing a package …')
     const options = { limitMinutes: 3, env: { DEBIAN_FRONTEND: 'noninteractive' } }
-    await run('apt-get', ['update'], options)
-    // Older releases have no package for the shell.
-    for (const name of [SHELL, 'chromium']) {
-      await run('apt-get', ['install', '-y', '--no-install-recommends', name], options)
+    await runProcess('apt-get', ['update'], options)
+    // Older releases have no headless-shell package.
+    for (const name of [HEADLESS_SHELL, 'chromium']) {
+      await runProcess('apt-get', ['install', '-y', '--no-install-recommends', name], options)
       if (await findBrowser()) return ''
     }
   }

@@ -1,62 +1,65 @@
-/** What strangers send, opened in the built page. */
+/** Opens untrusted inputs in the built app, in a real browser. */
 import { chromium } from '@playwright/test'
 import { resolve as resolvePath } from 'node:path'
 import { findBrowser } from './find-browser.mjs'
 import { root } from './process.mjs'
 import { createSiteServer, listen } from './server.mjs'
 
-/** @typedef {{ door: string, texts: string[] }} Sent */
+/** @typedef {{ door: string, texts: string[] }} FuzzInput */
 
-/** What the page may need of the processor's time before it hears again. */
+/** Longest acceptable main-thread stall, in CPU time. */
 const SLOW_MS = 2000
-const HANGS_MS = 5000
-const SILENT_MS = 10_000
-const VISIT_MS = 60_000
-/** After it was opened, somebody looks around. */
+const HANG_MS = 5000
+const UNRESPONSIVE_MS = 10_000
+const VISIT_TIMEOUT_MS = 60_000
+/** Keys pressed after opening an input, to exercise the views. */
 const keys = ['End', 'h', 'g', 't', 'Home', 'ArrowRight', 'm', 'Escape']
 
 /** @template T @param {Promise<T>} promise @param {number} ms @returns {Promise<T | undefined>} */
-const within = (promise, ms) => {
+const withTimeout = (promise, ms) => {
   /** @type {ReturnType<typeof setTimeout>} */
   let timer
-  const late = new Promise((resolve) => {
+  const timeout = new Promise((resolve) => {
     timer = setTimeout(resolve, ms)
   })
-  return Promise.race([promise, /** @type {Promise<undefined>} */ (late)]).finally(() => clearTimeout(timer))
+  return Promise.race([promise, /** @type {Promise<undefined>} */ (timeout)]).finally(() => clearTimeout(timer))
 }
 
-export class Visitor {
-  /** A page that hangs cannot be closed: its browser is ended as a process. @type {import('@playwright/test').BrowserServer | undefined} */
+export class PageFuzzer {
+  /**
+   * Kept so that the browser can be killed, because a hung page cannot be closed.
+   * @type {import('@playwright/test').BrowserServer | undefined}
+   */
   server
   /** @type {import('@playwright/test').Browser | undefined} */
   browser
 
-  /** @param {string} outDir what was built */
+  /** @param {string} outDir the build folder */
   async start(outDir = 'dist') {
     this.host = createSiteServer({ folder: resolvePath(root, outDir) })
     this.address = `http://127.0.0.1:${await listen(this.host, { port: 0, host: '127.0.0.1' })}/`
   }
 
   async stop() {
-    await this.endBrowser()
+    await this.killBrowser()
     this.host?.close().closeAllConnections()
   }
 
-  async endBrowser() {
+  async killBrowser() {
     const { server } = this
     this.server = this.browser = undefined
-    await within(server?.kill() ?? Promise.resolve(), 5000)
+    await withTimeout(server?.kill() ?? Promise.resolve(), 5000)
   }
 
-  /** @param {Sent} sent @returns {Promise<{ problem: string, said?: string, longestMs?: number }>} */
-  async open(sent) {
-    const seen = await within(this.visit(sent), VISIT_MS)
-    if (seen && !seen.problem) return seen
-    await this.endBrowser()
-    return seen ?? { problem: 'the page hangs, and nothing can be asked of it' }
+  /** @param {FuzzInput} input @returns {Promise<{ problem: string, said?: string, longestMs?: number }>} */
+  async open(input) {
+    const result = await withTimeout(this.visit(input), VISIT_TIMEOUT_MS)
+    if (result && !result.problem) return result
+    await this.killBrowser()
+    return result ?? { problem: 'the page hangs and does not respond' }
   }
 
-  /** @param {Sent} sent @returns {Promise<{ problem: string, said?: string, longestMs?: number }>} */
+  /** @param {FuzzInput} sent @returns {Promise<{ problem: string, said?: string, longestMs?: number }>} */
   async visit({ door, texts }) {
     if (!this.browser) {
       const executablePath = await findBrowser()
@@ -91,46 +94,49 @@ export class Visitor {
     })
     let busyMs = 0
     let longestMs = 0
-    let during = 'while it opens'
-    let slowest = ''
-    /** Asks what only the page's own thread can answer. */
-    const listens = async () => {
-      // Metrics alone are told in the midst of anything.
-      const asked = session
+    let phase = 'while it opens'
+    let slowestPhase = ''
+    /** Probes the page's main thread, and records its longest stall. */
+    const isResponsive = async () => {
+      // `getMetrics` responds even during a long task, so evaluate something first.
+      const pending = session
         .send('Runtime.evaluate', { expression: '1' })
         .then(() => session.send('Performance.getMetrics'))
         .catch(() => undefined)
-      let answer = await within(asked, 2500)
-      const isLate = !answer
+      let response = await withTimeout(pending, 2500)
+      const isLate = !response
       if (isLate) {
         void session.send('Debugger.pause').catch(() => undefined)
-        answer = await within(asked, SILENT_MS)
+        response = await withTimeout(pending, UNRESPONSIVE_MS)
       }
-      if (!answer) return false
-      const now = 1000 * (answer.metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0)
-      if (now - busyMs > longestMs) [longestMs, slowest] = [now - busyMs, during]
-      // Whoever is stopped in the midst of something answers there, and is not yet done.
+      if (!response) return false
+      const now = 1000 * (response.metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0)
+      if (now - busyMs > longestMs) [longestMs, slowestPhase] = [now - busyMs, phase]
+      // A page paused by the debugger responds in mid-task, so its stall is not over yet.
       if (!isLate) busyMs = now
-      return now - busyMs < HANGS_MS
+      return now - busyMs < HANG_MS
     }
     /** @param {number} ms */
     const watch = async (ms) => {
       for (const until = Date.now() + ms; Date.now() < until;) {
-        if (!(await listens())) throw new Error(`hangs ${during}`)
+        if (!(await isResponsive())) throw new Error(`hangs ${phase}`)
         await new Promise((resolve) => {
           setTimeout(resolve, 60)
         })
       }
     }
     const stack = () => (stacks[0] ? `, in ${stacks[0]}` : '')
-    /** What the page says of itself; watched meanwhile. @template T @param {() => T} what @returns {Promise<T>} */
-    const ask = async (what) => {
-      const asked = page.evaluate(what)
-      asked.catch(() => undefined)
+    /**
+     * Evaluates `fn` in the page, and throws if the page hangs meanwhile.
+     * @template T @param {() => T} fn @returns {Promise<T>}
+     */
+    const evaluate = async (fn) => {
+      const pending = page.evaluate(fn)
+      pending.catch(() => undefined)
       for (;;) {
-        const answer = await within(asked, 500)
-        if (answer !== undefined) return answer
-        if (!(await listens())) throw new Error(`hangs ${during}`)
+        const response = await withTimeout(pending, 500)
+        if (response !== undefined) return response
+        if (!(await isResponsive())) throw new Error(`hangs ${phase}`)
       }
     }
     try {
@@ -139,41 +145,37 @@ export class Visitor {
       void page.goto(`${this.address}${isLink ? first : ''}`).catch(() => undefined)
       const until = Date.now() + 25_000
       await watch(500)
-      while (!(await ask(() => document.documentElement.dataset['ready'] !== undefined)) && Date.now() < until)
+      while (!(await evaluate(() => document.documentElement.dataset['ready'] !== undefined)) && Date.now() < until)
         await watch(200)
       if (!isLink) {
         await watch(500)
         longestMs = 0
-        during = 'after it was given'
-        void page.evaluate(give, { door, texts }).catch(() => undefined)
+        phase = 'after it was given'
+        void page.evaluate(deliverInput, { door, texts }).catch(() => undefined)
       }
       await watch(2500)
-      // It may play for long, as long as it listens.
-      for (
-        let turns = 0;
-        turns < 40 && (await ask(() => document.querySelector('[role=progressbar]') !== null));
-        turns++
-      )
+      // A long simulation is fine as long as the page stays responsive.
+      for (let i = 0; i < 40 && (await evaluate(() => document.querySelector('[role=progressbar]') !== null)); i++)
         await watch(500)
-      const said = await ask(() =>
+      const said = await evaluate(() =>
         [...document.querySelectorAll('[role=alert]')]
-          .map((each) => each.textContent)
+          .map((alert) => alert.textContent)
           .join(' | ')
           .slice(0, 3000),
       )
       for (const key of said ? ['End'] : keys) {
-        during = `after ${key}`
+        phase = `after ${key}`
         void page.keyboard.press(key).catch(() => undefined)
         await watch(400)
       }
-      const { letters, wide } = await ask(() => ({
+      const { letters, wide } = await evaluate(() => ({
         letters: document.body.innerText.trim().length,
         wide: document.documentElement.scrollWidth - innerWidth,
       }))
       const problem =
-        (errors.length > 0 && `uncaught ${during}: ${errors[0]}`) ||
+        (errors.length > 0 && `uncaught ${phase}: ${errors[0]}`) ||
         (letters < 40 && `white: ${letters} letters are left`) ||
-        (longestMs > SLOW_MS && `slow: ${Math.round(longestMs)} ms ${slowest}${stack()}`) ||
+        (longestMs > SLOW_MS && `slow: ${Math.round(longestMs)} ms ${slowestPhase}${stack()}`) ||
         (said.length > 1500 && `a notice of ${said.length} letters: ${said.slice(0, 200)}`) ||
         (wide > 2 && `the page is ${wide} px too wide`) ||
         ''
@@ -183,13 +185,16 @@ export class Visitor {
         problem: `${errors[0] ?? (error instanceof Error ? error.message.slice(0, 300) : String(error))}${stack()}`,
       }
     } finally {
-      await within(context.close(), 3000)
+      await withTimeout(context.close(), 3000)
     }
   }
 }
 
-/** In the page. @param {Sent} sent */
-async function give({ door, texts }) {
+/**
+ * Runs in the page. Delivers the input by paste, IndexedDB, `postMessage` or file drop.
+ * @param {FuzzInput} sent
+ */
+async function deliverInput({ door, texts }) {
   if (door === 'pasted') {
     const clipboardData = new DataTransfer()
     clipboardData.setData('text', texts[0] ?? '')
@@ -212,7 +217,7 @@ async function give({ door, texts }) {
       'message',
       ({ data }) => {
         if (data?.type === 'ready')
-          for (const each of JSON.parse(texts[0] ?? '')) frame.contentWindow?.postMessage(each, '*')
+          for (const message of JSON.parse(texts[0] ?? '')) frame.contentWindow?.postMessage(message, '*')
       },
       { once: true },
     )

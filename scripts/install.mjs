@@ -1,19 +1,22 @@
 /**
- * Comes first in every command: refuses where the page cannot be built, and installs the packages of the lock file, if those that are
- * there differ from it. Until then there may be none, so this imports nothing but what comes with Node; the linter holds it to that.
+ * Runs before every command. Checks the environment, and installs the packages if they differ from the lock file. No
+ * package may be installed yet, so this imports only Node built-ins, which the linter enforces.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { npm, root } from './process.mjs'
+import { runNpm, root } from './process.mjs'
 
-/** Standard output belongs to the command that follows, and status 1 may be its verdict. @param {string} why */
-function refuse(why) {
-  console.error(why)
+/**
+ * Exits with status 2, because standard output and status 1 belong to the command that follows.
+ * @param {string} reason
+ */
+function fail(reason) {
+  console.error(reason)
   process.exit(2)
 }
 
-/** What Vite asks for. */
-function isNewEnough() {
+/** Checks Vite's minimum Node versions. */
+function isNodeSupported() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
   return (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22
 }
@@ -23,7 +26,7 @@ function isNewEnough() {
  * @param {string} lockFile
  * @returns {Record<string, Package> | undefined} the packages by their folder
  */
-function packagesIn(lockFile) {
+function readLockedPackages(lockFile) {
   try {
     return JSON.parse(readFileSync(join(root, lockFile), 'utf8')).packages
   } catch {
@@ -31,28 +34,28 @@ function packagesIn(lockFile) {
   }
 }
 
-/** npm writes what it installed into a lock file of its own, once all of it is there. */
+/** Compares with npm's hidden lock file, which npm writes only after a complete install. */
 function isInstalled() {
-  const wanted = packagesIn('package-lock.json') ?? {}
-  const present = packagesIn('node_modules/.package-lock.json')
+  const wanted = readLockedPackages('package-lock.json') ?? {}
+  const present = readLockedPackages('node_modules/.package-lock.json')
   if (!present) return false
   return Object.entries(wanted).every(
     ([folder, { version, optional, devOptional }]) =>
       folder === '' ||
       present[folder]?.version === version ||
-      // Meant for another platform.
+      // An optional package for another platform.
       ((optional || devOptional) && !present[folder]),
   )
 }
 
-const withoutNetwork =
+const networkErrorCode =
   /^(EAI_AGAIN|EAI_FAIL|ENOTFOUND|ENOTCACHED|ECONNREFUSED|ECONNRESET|E(NET|HOST)(UNREACH|DOWN)|ETIMEDOUT|ERR_SOCKET_TIMEOUT)$/
 
-/** @param {string} answer npm's, as JSON @param {string} problem what is known without it */
-function reasonIn(answer, problem) {
+/** @param {string} output npm's JSON output @param {string} problem the fallback message */
+function describeNpmError(output, problem) {
   try {
-    const { code, summary, detail } = JSON.parse(answer).error
-    if (withoutNetwork.test(code)) return 'npm cannot reach its registry. Connect to a network and try again.'
+    const { code, summary, detail } = JSON.parse(output).error
+    if (networkErrorCode.test(code)) return 'npm cannot reach its registry. Connect to a network and try again.'
     return [summary, detail].filter(Boolean).join('\n')
   } catch {
     return problem
@@ -61,11 +64,11 @@ function reasonIn(answer, problem) {
 
 async function install() {
   console.error('Installing packages, once: seconds on a fast network, minutes on a slow one …')
-  let answer = ''
-  const problem = await npm(
+  let output = ''
+  const problem = await runNpm(
     [
       'ci',
-      // Whatever this machine leaves out elsewhere.
+      // Override any `omit` setting on this machine.
       '--include=dev',
       '--include=optional',
       '--prefer-offline',
@@ -75,15 +78,15 @@ async function install() {
       '--json',
       '--loglevel=silent',
     ],
-    { limitMinutes: 30, hear: (text) => (answer += text) },
+    { limitMinutes: 30, onStdout: (text) => (output += text) },
   )
-  if (problem) refuse(`The packages are not installed: ${reasonIn(answer, problem)}`)
+  if (problem) fail(`The packages are not installed: ${describeNpmError(output, problem)}`)
 }
 
-if (!isNewEnough()) {
-  refuse(`Faultline needs Node 20.19 or newer (of the 22s, 22.12); this is ${process.version}. See https://nodejs.org/`)
+if (!isNodeSupported()) {
+  fail(`Faultline needs Node 20.19 or newer (of the 22s, 22.12); this is ${process.version}. See https://nodejs.org/`)
 }
 if (/[#?]/.test(root)) {
-  refuse(`Faultline cannot be built where a folder has # or ? in its name: rename it, or move ${root}`)
+  fail(`Faultline cannot be built where a folder has # or ? in its name: rename it, or move ${root}`)
 }
 if (!isInstalled()) await install()

@@ -154,8 +154,8 @@ const cases: readonly Case[] = [
   ['src/ui/components/k.ts', 'export const a = [\n' + '1,\n'.repeat(400) + ']', 'eslint(max-lines)'],
 ]
 
-describe('each lint rule fires where it should, and only there', () => {
-  const objections = new Map<string, Set<string>>()
+describe('each lint rule reports exactly the expected files', () => {
+  const reported = new Map<string, Set<string>>()
   const tree = mkdtempSync(join(tmpdir(), 'lint-rules-'))
 
   beforeAll(() => {
@@ -173,14 +173,14 @@ describe('each lint rule fires where it should, and only there', () => {
     })
     const { diagnostics } = JSON.parse(stdout) as { diagnostics: { filename: string; code: string }[] }
     for (const { filename, code } of diagnostics) {
-      objections.set(filename, (objections.get(filename) ?? new Set()).add(code))
+      reported.set(filename, (reported.get(filename) ?? new Set()).add(code))
     }
   })
   afterAll(() => rmSync(tree, { recursive: true }))
 
-  for (const [path, code, verdict] of cases) {
-    test(`${path} → ${verdict}: ${code.split('\n')[0]}`, () => {
-      expect([...(objections.get(path) ?? ['fine'])]).toEqual([verdict])
+  for (const [path, code, expected] of cases) {
+    test(`${path} → ${expected}: ${code.split('\n')[0]}`, () => {
+      expect([...(reported.get(path) ?? ['fine'])]).toEqual([expected])
     })
   }
 })

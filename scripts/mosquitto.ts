@@ -1,4 +1,4 @@
-/** Mosquitto with the configuration that is shipped, for tests. */
+/** Runs Mosquitto with the documented configuration, for tests. */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -6,23 +6,26 @@ import { networkInterfaces, tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { root } from './process.mjs'
 
-const shipped = join(root, 'docs/mosquitto')
+const configDir = join(root, 'docs/mosquitto')
 
 export const mosquitto = {
   url: 'ws://127.0.0.1:9001/',
   login: { username: 'lecturer', password: 'chalk' },
 }
 
-/** Throws unless this process has a network of its own: 2.0.11 listens on every interface there is. Gives what kills it. */
+/**
+ * Starts Mosquitto and returns a function that kills it. Throws outside a private network namespace, because version
+ * 2.0.11 listens on all interfaces.
+ */
 export async function startMosquitto(): Promise<() => Promise<void>> {
   if (Object.keys(networkInterfaces()).join() !== 'lo')
     throw new Error('Mosquitto is only started in a network namespace of its own: `npm run soak` makes one.')
   const folder = mkdtempSync(join(tmpdir(), 'faultline-mosquitto-'))
   chmodSync(folder, 0o755)
-  const configuration = readFileSync(join(shipped, 'faultline.conf'), 'utf8').replaceAll('/etc/mosquitto', folder)
-  // Within a namespace there may be no other user to become.
+  const configuration = readFileSync(join(configDir, 'faultline.conf'), 'utf8').replaceAll('/etc/mosquitto', folder)
+  // Mosquitto drops privileges, but a namespace may have no other user to switch to.
   writeFileSync(join(folder, 'faultline.conf'), `user ${userInfo().username}\n${configuration}`)
-  copyFileSync(join(shipped, 'faultline.acl'), join(folder, 'faultline.acl'))
+  copyFileSync(join(configDir, 'faultline.acl'), join(folder, 'faultline.acl'))
   const { username, password } = mosquitto.login
   execFileSync('mosquitto_passwd', ['-c', '-b', join(folder, 'faultline.passwd'), username, password])
   const child = spawn('mosquitto', ['-c', join(folder, 'faultline.conf')], {

@@ -1,4 +1,4 @@
-/** Opens the built page without a browser, in a window of a given size, and prints what it comes to: `prerender-viewport.mjs 1440 900 1040 540`. */
+/** Renders the built app with happy-dom and prints its HTML. Arguments: window width and height, then stage size. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -6,7 +6,7 @@ import { Window } from 'happy-dom'
 import { installDomGlobals } from './dom-shim.mjs'
 import { root } from './process.mjs'
 
-const LONGEST_MS = 20_000
+const TIMEOUT_MS = 20_000
 
 const [innerWidth = 0, innerHeight = 0, width = 0, height = 0] = process.argv.slice(2).map(Number)
 const page = readFileSync(join(root, 'dist/index.html'), 'utf8')
@@ -26,10 +26,10 @@ document.body.innerHTML = '<div id="root"></div>'
 const assets = join(root, 'dist/assets')
 const styles = readdirSync(assets).filter((name) => /^(first|soon)-.*\.css$/.test(name))
 document.head.innerHTML = `<style>${styles.map((name) => readFileSync(join(assets, name), 'utf8')).join('')}</style>`
-// Nothing is laid out here: the stage is told its size.
+// happy-dom has no layout, so every element reports the stage's size.
 const box = { x: 0, y: 0, top: 0, left: 0, right: width, bottom: height, width, height }
 Object.assign(window.Element.prototype, { getBoundingClientRect: () => box })
-// A style sheet has come as soon as somebody can hear of it.
+// Style sheets are not loaded here, so fake their `load` events.
 const append = document.head.appendChild.bind(document.head)
 Object.assign(document.head, {
   /** @param {import('happy-dom').Node} node */
@@ -42,14 +42,14 @@ Object.assign(document, { fonts: Object.assign(new window.EventTarget(), { ready
 
 installDomGlobals(window)
 Object.assign(globalThis, { window: globalThis, self: globalThis })
-// Nothing is kept here, and no other window open.
+// A minimal `navigator`, without the APIs for storage and for other windows.
 Object.defineProperty(globalThis, 'navigator', { value: { language: 'en', platform: '', userAgent: '' } })
 
 await import(pathToFileURL(join(root, 'dist', entry)).href)
-const until = Date.now() + LONGEST_MS
+const until = Date.now() + TIMEOUT_MS
 while (!document.documentElement.hasAttribute('data-ready')) {
   if (Date.now() > until) throw new Error('The page does not get ready without a browser')
   await new Promise((resolve) => setTimeout(resolve, 20))
 }
-// What the page still has to do it does not do here.
+// Exit without waiting for the app's timers.
 process.stdout.write(document.getElementById('root')?.innerHTML ?? '', () => process.exit())

@@ -7,8 +7,8 @@ import compression from 'compression'
 import express from 'express'
 import { root } from './process.mjs'
 
-/** The app itself. Some mail programs write the # of a link as %23, which makes the fragment a part of the path. */
-export const appPath = /^\/(index\.html)?(%23[^/]*)?$/
+/** Matches the app's own URL path, also if a mail client has encoded a link's # as %23. */
+export const appPathPattern = /^\/(index\.html)?(%23[^/]*)?$/
 
 /** @type {express.RequestHandler} */
 function rejectMalformedPath({ path }, response, next) {
@@ -53,7 +53,7 @@ export function createSiteServer({ folder = join(root, 'dist'), whenBuilt, route
   })
   if (routes) app.use(routes)
   app.use((request, _response, next) => {
-    if (appPath.test(request.path)) request.url = '/index.html'
+    if (appPathPattern.test(request.path)) request.url = '/index.html'
     next()
   })
   app.use(express.static(folder, { fallthrough: false, acceptRanges: false }))

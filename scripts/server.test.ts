@@ -86,7 +86,7 @@ const hostileRequest = fc
       `${method} ${start}${segments.join('')} HTTP/1.1`,
       'Host: a',
       connection,
-      ...headers.map((each) => each.join(': ')),
+      ...headers.map((pair) => pair.join(': ')),
       '',
       body,
     ].join('\r\n'),
@@ -166,7 +166,7 @@ test('the broker survives any MQTT packet', { timeout: 200 * numRuns }, async ()
         socket.send(connectPacket)
         await once(socket, 'message')
       }
-      for (const each of packets) socket.send(each)
+      for (const data of packets) socket.send(data)
       socket.close()
       await closed
     }),
@@ -193,7 +193,7 @@ test('a request for a file that is still being built waits for it', async () => 
   stop(server)
 })
 
-test('listen() tries the next port only if it may', async () => {
+test('listen() tries the next port only up to lastPort', async () => {
   const [first, second] = [createSiteServer({ folder }), createSiteServer({ folder })]
   const port = await listen(first, { port: 0, host })
   await expect(listen(second, { port, host })).rejects.toThrow(`Port ${port} is not available`)

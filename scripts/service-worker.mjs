@@ -1,124 +1,124 @@
 /// <reference lib="webworker" />
-/**
- * The page without a network. Our own few lines: Workbox, which the usual plugin brings, is a tree of packages larger than the page.
- */
+/** Generates the service worker for offline use. Hand-written, because Workbox would be larger than the app. */
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { listFiles } from './source-digest.mjs'
 
 /**
- * What runs in the browser. It is written out as text, so it knows nothing but what it is given.
+ * The service worker. It is serialized to text, so it must be self-contained.
  *
- * A version keeps its files under its own name, and those of the version before it: a page that is open loads the rest of itself from
- * there. It takes over only from a page of its own version that is the only one: never in the middle of a run.
+ * Each version has its own cache. The previous cache is kept too, so that open pages can still load their chunks.
+ * A new version activates only if the sole open page already runs that version, so it never interrupts a run.
  * @param {string} version
- * @param {readonly string[]} files relative to the folder of the page, which itself is `./`
- * @param {string} mark what every version of the page has near its beginning, and no other page
- * @param {string} bookMark the same of the book's pages
+ * @param {readonly string[]} files relative to the app's folder; the app's page is `./`
+ * @param {string} mark text that identifies any version of the app's page
+ * @param {string} bookMark text that identifies the book's pages
  */
 function serviceWorker(version, files, mark, bookMark) {
-  /** On a bad network the page that is there is better than one that may come. */
-  const PATIENCE_MS = 4000
+  /** On a slow network, the cached page is served after this long. */
+  const NETWORK_TIMEOUT_MS = 4000
   const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self))
   const { scope } = worker.registration
-  // Another build may live on the same origin.
-  const ours = `faultline ${scope} `
-  const name = ours + version
+  // Another deployment may share the origin.
+  const cachePrefix = `faultline ${scope} `
+  const name = cachePrefix + version
   const known = new Set(files.map((file) => new URL(file, scope).href))
   const assets = new URL('assets/', scope).href
   const pages = [scope, new URL('index.html', scope).href]
 
-  worker.addEventListener('install', (event) => event.waitUntil(fill()))
-  // A page that was there before this worker gets the rest of itself from here too: its host may have a newer build by then.
-  worker.addEventListener('activate', (event) => event.waitUntil(Promise.all([tidy(), worker.clients.claim()])))
+  worker.addEventListener('install', (event) => event.waitUntil(precache()))
+  // Claim open pages, so that they load their chunks from the cache even if the host has a newer build.
+  worker.addEventListener('activate', (event) =>
+    event.waitUntil(Promise.all([deleteOldCaches(), worker.clients.claim()])),
+  )
   worker.addEventListener('fetch', (event) => {
     const { request } = event
-    const address = new URL(request.url)
-    const file = address.origin + address.pathname
+    const url = new URL(request.url)
+    const file = url.origin + url.pathname
     if (request.method !== 'GET') return
     if (request.mode === 'navigate') {
-      if (pages.includes(file)) event.respondWith(page(request, scope, mark))
-      else if (known.has(file) && file.endsWith('.html')) event.respondWith(page(request, file, bookMark))
+      if (pages.includes(file)) event.respondWith(fetchPage(request, scope, mark))
+      else if (known.has(file) && file.endsWith('.html')) event.respondWith(fetchPage(request, file, bookMark))
     } else if (known.has(file) || file.startsWith(assets)) {
-      event.respondWith(stored(request))
+      event.respondWith(cacheFirst(request))
     }
   })
-  // A page asks, once this is ready, and says by which script it was begun.
-  worker.addEventListener('message', (event) => event.waitUntil(answer(event)))
+  // Each page posts the URL of its entry script once this worker is ready.
+  worker.addEventListener('message', (event) => event.waitUntil(handleMessage(event)))
 
-  async function fill() {
+  async function precache() {
     const cache = await caches.open(name)
     await Promise.all(
       files.map(async (file) => {
-        const address = new URL(file, scope).href
-        const isForEver = address.startsWith(assets)
-        const had = isForEver ? await caches.match(address, { ignoreVary: true }) : undefined
-        const response = had ?? (await fetch(address, { cache: isForEver ? 'default' : 'reload' }))
-        if (!(await isOfThisVersion(file, response.clone()))) throw new TypeError(`${address} is another page`)
-        // A copy: what came by way of another address would open no page.
-        return cache.put(address, new Response(response.body, response))
+        const url = new URL(file, scope).href
+        const isImmutable = url.startsWith(assets)
+        const cached = isImmutable ? await caches.match(url, { ignoreVary: true }) : undefined
+        const response = cached ?? (await fetch(url, { cache: isImmutable ? 'default' : 'reload' }))
+        if (!(await isValidResponse(file, response.clone()))) throw new TypeError(`${url} is another page`)
+        // Store a copy, because a redirected response cannot be used for a navigation.
+        return cache.put(url, new Response(response.body, response))
       }),
     )
   }
 
   /**
-   * No error, no login in its place, no page of a build that came meanwhile.
+   * Rejects errors, login pages and pages of a newer build.
    * @param {string} file
    * @param {Response} response
    */
-  async function isOfThisVersion(file, response) {
+  async function isValidResponse(file, response) {
     if (!response.ok) return false
     if (file !== './' && !file.endsWith('.html')) return !response.headers.get('content-type')?.startsWith('text/html')
-    const named = (await response.text()).match(/\.\/assets\/[\w.-]+/g)
-    return named !== null && named.every((asset) => known.has(new URL(asset, scope).href))
+    const referenced = (await response.text()).match(/\.\/assets\/[\w.-]+/g)
+    return referenced !== null && referenced.every((asset) => known.has(new URL(asset, scope).href))
   }
 
-  async function tidy() {
-    const others = (await caches.keys()).filter((each) => each.startsWith(ours) && each !== name)
-    await Promise.all(others.slice(0, -1).map((each) => caches.delete(each)))
+  async function deleteOldCaches() {
+    const others = (await caches.keys()).filter((key) => key.startsWith(cachePrefix) && key !== name)
+    await Promise.all(others.slice(0, -1).map((key) => caches.delete(key)))
   }
 
-  /** @param {Request} request @param {string} kept the address under which it is kept @param {string} sign its mark */
-  async function page(request, kept, sign) {
-    const coming = fetch(request)
-    const isThere = coming.then((response) => isPage(response, sign)).catch(() => false)
-    const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))
-    if (await Promise.race([isThere, late])) return coming
+  /** @param {Request} request @param {string} cacheKey the URL under which the page is cached @param {string} marker text that identifies the page */
+  async function fetchPage(request, cacheKey, marker) {
+    const fetched = fetch(request)
+    const isOk = fetched.then((response) => isAppPage(response, marker)).catch(() => false)
+    const timeout = new Promise((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS))
+    if (await Promise.race([isOk, timeout])) return fetched
     const cache = await caches.open(name)
-    return (await cache.match(kept, { ignoreVary: true })) ?? coming
+    return (await cache.match(cacheKey, { ignoreVary: true })) ?? fetched
   }
 
   /**
-   * Of whatever version. A host that is down answers too, and a Wi-Fi that wants a login.
+   * Returns true for any version of the app's page, and false for an error page or a captive portal.
    * @param {Response} response
-   * @param {string} sign
+   * @param {string} marker
    * @returns {Promise<boolean>}
    */
-  async function isPage(response, sign) {
-    // The browser alone sees where a redirect leads; so it is asked once more, and must stay with this host.
-    if (response.type === 'opaqueredirect') return isPage(await fetch(response.url, { mode: 'same-origin' }), sign)
+  async function isAppPage(response, marker) {
+    // The redirect target is hidden, so fetch again and require it to stay on this origin.
+    if (response.type === 'opaqueredirect') return isAppPage(await fetch(response.url, { mode: 'same-origin' }), marker)
     if (!response.ok) return false
     const reader = response.clone().body?.pipeThrough(new TextDecoderStream()).getReader()
     let text = ''
     for (let part = await reader?.read(); part?.value !== undefined; part = await reader?.read()) {
       text += part.value
-      if (text.includes(sign)) {
+      if (text.includes(marker)) {
         void reader?.cancel()
         return true
       }
     }
-    // Where another page was put in its place, this script is gone as well.
+    // If this script is gone too, another site has replaced the app, so serve that site.
     return (await fetch(worker.location.href, { cache: 'no-store' })).status === 404
   }
 
   /** @param {Request} request */
-  async function stored(request) {
+  async function cacheFirst(request) {
     return (await caches.match(request, { ignoreSearch: true, ignoreVary: true })) ?? fetch(request)
   }
 
   /** @param {ExtendableMessageEvent} event */
-  async function answer({ data, source }) {
+  async function handleMessage({ data, source }) {
     if (!known.has(data)) {
       source?.postMessage('newer', [])
       return
@@ -128,17 +128,17 @@ function serviceWorker(version, files, mark, bookMark) {
   }
 }
 
-/** Versions that were loaded long ago look for it: it never changes. */
+/** Text that identifies the app's page. Must never change, because old service workers look for it. */
 const mark = '<title>Faultline</title>'
 const bookMark = ' · Faultline</title>'
 
-/** What the page can do without when there is no network. */
-const isSpared = (/** @type {string} */ file) =>
+/** Returns true for files that are not needed offline. */
+const isOptional = (/** @type {string} */ file) =>
   !/^(assets\/|book\/.*\.html$|index\.html$|icon\.svg$|manifest\.)/.test(file)
 
 /** Writes `sw.js` for what is in a folder. @param {string} folder */
 export function writeServiceWorker(folder) {
-  const files = listFiles(folder).filter((file) => !isSpared(file))
+  const files = listFiles(folder).filter((file) => !isOptional(file))
   const hash = createHash('sha256')
   for (const file of files)
     hash
@@ -146,10 +146,10 @@ export function writeServiceWorker(folder) {
       .update('\0')
       .update(readFileSync(join(folder, file)))
   const version = hash.digest('hex').slice(0, 12)
-  const addresses = files.map((file) => (file === 'index.html' ? './' : file))
+  const urls = files.map((file) => (file === 'index.html' ? './' : file))
   if (!readFileSync(join(folder, 'index.html'), 'utf8').includes(mark))
-    throw new Error(`${folder}/index.html has no ${mark}: pages that were kept would take it for another one`)
-  const given = [version, addresses, mark, bookMark].map((each) => JSON.stringify(each)).join(', ')
-  const text = `(${serviceWorker.toString()})(${given})\n`
+    throw new Error(`${folder}/index.html has no ${mark}: installed service workers would not recognize it`)
+  const args = [version, urls, mark, bookMark].map((value) => JSON.stringify(value)).join(', ')
+  const text = `(${serviceWorker.toString()})(${args})\n`
   writeFileSync(join(folder, 'sw.js'), text)
 }

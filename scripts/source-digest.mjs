@@ -14,7 +14,7 @@ export const listFiles = (folder) =>
     .toSorted()
 
 /** Returns a hash of every file that a build can depend on. */
-export function sourceDigest() {
+export function hashSources() {
   const hash = createHash('sha256')
   const inFolders = folders.flatMap((folder) => listFiles(join(root, folder)).map((file) => `${folder}/${file}`))
   for (const file of [...files, ...inFolders]) {

@@ -1,7 +1,7 @@
 /** `npm start`: builds the site if its sources have changed, serves it, and prints the URL. */
 import { parseArgs } from 'node:util'
 import { buildSite } from './build.mjs'
-import { addressesForPhones, createClassroomServer } from './classroom-server.mjs'
+import { getLanAddresses, createClassroomServer } from './classroom-server.mjs'
 import { exitWithNpm } from './exit-with-npm.mjs'
 import { createSiteServer, listen } from './server.mjs'
 import { version } from './version.mjs'
@@ -46,7 +46,7 @@ function readOptions() {
 
 /** @param {number} port @param {string | undefined} address */
 function printClassroomHelp(port, address) {
-  const [first, ...others] = address === undefined ? addressesForPhones() : [address]
+  const [first, ...others] = address === undefined ? getLanAddresses() : [address]
   console.log(
     first === undefined
       ? 'This machine is not connected to a network, so no phone can reach it. Connect it, then reload the page.'

@@ -1,26 +1,26 @@
 /**
- * `npm test`: the checks in turn, within seven minutes on two cores; stops at the first that fails. `npm test -- --whole` adds the tests
- * that take longest, and nothing lands without them.
+ * `npm test`: runs the checks in order and stops at the first failure. Takes under seven minutes on two cores. `npm
+ * test -- --whole` adds the slowest tests, and must pass before merging.
  */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseArgs } from 'node:util'
 import { installBrowser } from './find-browser.mjs'
-import { npm, root, run } from './process.mjs'
+import { runNpm, root, runProcess } from './process.mjs'
 
 /** @typedef {{ passed: number, failed: number }} Counts */
-/** @typedef {{ file: string, seconds: number }} Slow */
-/** @typedef {{ name: string, go: () => Promise<string>, count?: () => Counts, files?: () => Slow[] }} Stage */
+/** @typedef {{ file: string, seconds: number }} FileTiming */
+/** @typedef {{ name: string, start: () => Promise<string>, count?: () => Counts, files?: () => FileTiming[] }} Stage */
 
 /** @param {string[]} args */
-const script = (...args) => npm(['run', '--silent', ...args], { limitMinutes: 20 })
+const runScript = (...args) => runNpm(['run', '--silent', ...args], { limitMinutes: 20 })
 /** @param {string[]} args */
-const tool = (...args) => npm(['exec', '--silent', '--offline', '--', ...args], { limitMinutes: 2 })
+const runTool = (...args) => runNpm(['exec', '--silent', '--offline', '--', ...args], { limitMinutes: 2 })
 
-const { whole: isWhole } = parseArgs({ options: { whole: { type: 'boolean', default: false } } }).values
+const { whole: isFullRun } = parseArgs({ options: { whole: { type: 'boolean', default: false } } }).values
 
-/** Each plays thousands of runs or histories, of what other tests hold by examples. */
-const longest = [
+/** Tests that run thousands of simulations or histories. Other tests cover the same code with examples. */
+const slowTests = [
   'src/features/book/interactive/lab-link.test.ts',
   'src/features/runs/compare/fix-summary.test.ts',
   'src/features/share/untrusted-input.test.ts',
@@ -31,7 +31,7 @@ const longest = [
   'src/view-model/narration/counterfactual/find-difference.fuzz.test.ts',
   'src/view-model/narration/failure-combinations.test.ts',
 ]
-const leftOut = isWhole ? [] : longest.map((files) => `--exclude=${files}`)
+const excludes = isFullRun ? [] : slowTests.map((files) => `--exclude=${files}`)
 
 const unitReport = '.cache/unit.json'
 const browserReport = '.cache/browser.json'
@@ -39,8 +39,11 @@ const browserReport = '.cache/browser.json'
 /** @param {string} report */
 const readReport = (report) => JSON.parse(readFileSync(join(root, report), 'utf8'))
 
-/** Vitest gives a file its start and end, in ms. @returns {Slow[]} */
-const unitFiles = () =>
+/**
+ * Returns the duration of each unit test file.
+ * @returns {FileTiming[]}
+ */
+const getUnitTimings = () =>
   readReport(unitReport).testResults.map(
     (/** @type {{ name: string, startTime: number, endTime: number }} */ { name, startTime, endTime }) => ({
       file: relative(root, name),
@@ -56,21 +59,21 @@ const durationOf = ({ specs, suites = [] }) =>
     .flatMap(({ tests }) => tests.flatMap(({ results }) => results))
     .reduce((sum, { duration }) => sum + duration, 0) + suites.reduce((sum, suite) => sum + durationOf(suite), 0)
 
-/** @returns {Slow[]} */
-const browserFiles = () =>
+/** @returns {FileTiming[]} */
+const getBrowserTimings = () =>
   readReport(browserReport).suites.map((/** @type {Suite} */ suite) => ({
     file: `e2e/${suite.file}`,
     seconds: durationOf(suite) / 1000,
   }))
 
 /**
- * Each of them alone would leave a core idle.
- * @param {Readonly<Record<string, () => Promise<string>>>} parts @returns {() => Promise<string>}
+ * Runs tasks in parallel, because each alone would leave a core idle.
+ * @param {Readonly<Record<string, () => Promise<string>>>} tasks @returns {() => Promise<string>}
  */
-const atOnce = (parts) => async () => {
+const inParallel = (tasks) => async () => {
   const problems = await Promise.all(
-    Object.entries(parts).map(async ([name, go]) => {
-      const problem = await go()
+    Object.entries(tasks).map(async ([name, start]) => {
+      const problem = await start()
       return problem && `${name}: ${problem}`
     }),
   )
@@ -79,21 +82,21 @@ const atOnce = (parts) => async () => {
 
 /** @type {Stage[]} */
 const stages = [
-  { name: 'browser', go: installBrowser },
-  { name: 'format', go: () => tool('oxfmt', '--check') },
+  { name: 'browser', start: installBrowser },
+  { name: 'format', start: () => runTool('oxfmt', '--check') },
   {
     name: 'lint with types, dead code and build',
-    go: atOnce({
-      lint: () => script('lint'),
-      'dead code': () => tool('knip'),
-      build: () => script('build'),
+    start: inParallel({
+      lint: () => runScript('lint'),
+      'dead code': () => runTool('knip'),
+      build: () => runScript('build'),
     }),
   },
   {
     name: 'unit and property tests',
-    go: () =>
-      script('unit', '--', ...leftOut, '--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`),
-    files: unitFiles,
+    start: () =>
+      runScript('unit', '--', ...excludes, '--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`),
+    files: getUnitTimings,
     count: () => {
       const { numPassedTests, numFailedTests } = readReport(unitReport)
       return { passed: numPassedTests, failed: numFailedTests }
@@ -101,12 +104,12 @@ const stages = [
   },
   {
     name: 'size budget',
-    go: () => run(process.execPath, ['scripts/check-bundle-size.mjs'], { limitMinutes: 1 }),
+    start: () => runProcess(process.execPath, ['scripts/check-bundle-size.mjs'], { limitMinutes: 1 }),
   },
   {
     name: 'browser tests',
-    go: () => npm(['run', '--silent', 'e2e'], { limitMinutes: 30, env: isWhole ? {} : { E2E: 'quick' } }),
-    files: browserFiles,
+    start: () => runNpm(['run', '--silent', 'e2e'], { limitMinutes: 30, env: isFullRun ? {} : { E2E: 'quick' } }),
+    files: getBrowserTimings,
     count: () => {
       const { expected, flaky, unexpected } = readReport(browserReport).stats
       return { passed: expected + flaky, failed: unexpected }
@@ -115,14 +118,14 @@ const stages = [
 ]
 
 /**
- * What the tests that have run say; nothing, if they did not get as far as a report.
- * @template T @param {(() => T) | undefined} read @param {T} none @returns {T}
+ * Reads a test report, or returns `fallback` if the tests did not produce one.
+ * @template T @param {(() => T) | undefined} read @param {T} fallback @returns {T}
  */
-function orNone(read, none) {
+function readOr(read, fallback) {
   try {
-    return read?.() ?? none
+    return read?.() ?? fallback
   } catch {
-    return none
+    return fallback
   }
 }
 
@@ -132,22 +135,22 @@ for (const report of [unitReport, browserReport]) rmSync(join(root, report), { f
 const total = { passed: 0, failed: 0 }
 /** @type {string[]} */
 const times = []
-/** @type {Slow[]} */
+/** @type {FileTiming[]} */
 const files = []
 /** @param {number} seconds */
-const shown = (seconds) => `${seconds.toFixed(1).padStart(7)} s`
+const formatSeconds = (seconds) => `${seconds.toFixed(1).padStart(7)} s`
 
 for (const stage of stages) {
   console.log(`\n── ${stage.name}`)
   const startedAt = performance.now()
-  const problem = await stage.go()
+  const problem = await stage.start()
   const seconds = (performance.now() - startedAt) / 1000
-  const { passed, failed } = orNone(stage.count, { passed: 0, failed: 0 })
+  const { passed, failed } = readOr(stage.count, { passed: 0, failed: 0 })
   total.passed += passed
-  // A stage that fails without a failing test counts as one.
+  // A stage that fails without a failing test counts as one failure.
   total.failed += problem ? Math.max(failed, 1) : failed
-  times.push(`${shown(seconds)}  ${stage.name}`)
-  files.push(...orNone(stage.files, []))
+  times.push(`${formatSeconds(seconds)}  ${stage.name}`)
+  files.push(...readOr(stage.files, []))
   if (problem) {
     console.log(`── ${stage.name} FAILED: ${problem}`)
     break
@@ -155,7 +158,7 @@ for (const stage of stages) {
 }
 const slowest = files.toSorted((a, b) => b.seconds - a.seconds).slice(0, 10)
 console.log(['\nStages:', ...times, ...(slowest.length > 0 ? ['Slowest test files:'] : [])].join('\n'))
-for (const { file, seconds } of slowest) console.log(`${shown(seconds)}  ${file}`)
-if (!isWhole) console.log('\nThe tests that take longest were left out: `npm test -- --whole` runs them, too.')
+for (const { file, seconds } of slowest) console.log(`${formatSeconds(seconds)}  ${file}`)
+if (!isFullRun) console.log('\nThe tests that take longest were left out: `npm test -- --whole` runs them, too.')
 console.log(`\n${total.passed} passed, ${total.failed} failed`)
 process.exitCode = total.failed > 0 ? 1 : 0

@@ -1,30 +1,30 @@
 /**
- * The content security policy is part of the page: nothing runs, loads or is sent but what came with it, whatever host it is on.
- * `frame-ancestors` is ignored in a page: who may embed it is for the host to say.
+ * The content security policy, embedded in the page so that it applies on any host. Only bundled resources may load or
+ * run. `frame-ancestors` is ignored in a meta tag, so the host must control embedding.
  */
 import { createHash } from 'node:crypto'
 
-/** React Aria puts one rule into the page, for fingers that scroll over buttons. */
-export const reactAriaStyle = "'sha256-38RhXrc7EdReTKsOm23ZPOCUgniTUUcjky8QOOrQx6o='"
+/** Hash of the one inline style rule that React Aria injects, for touch scrolling over buttons. */
+export const reactAriaStyleHash = "'sha256-38RhXrc7EdReTKsOm23ZPOCUgniTUUcjky8QOOrQx6o='"
 
-/** Programs run in an interpreter, which is WebAssembly. This allows no `eval`. */
-export const webAssembly = "'wasm-unsafe-eval'"
+/** Allows the WebAssembly interpreter that runs programs. Does not allow `eval`. */
+export const wasmEvalSource = "'wasm-unsafe-eval'"
 
 /**
  * Returns the CSP source that allows an inline script or style. The HTML parser converts every line ending to LF before
  * the browser hashes the text, so this does the same.
  * @param {string} text
  */
-export const hashOf = (text) =>
+export const cspHash = (text) =>
   `'sha256-${createHash('sha256').update(text.replaceAll(/\r\n?/g, '\n')).digest('base64')}'`
 
-/** @param {Partial<Record<string, string>>} own what differs */
-export const policy = (own = {}) =>
+/** @param {Partial<Record<string, string>>} overrides directives that replace the defaults */
+export const buildCsp = (overrides = {}) =>
   Object.entries({
     'default-src': "'none'",
-    'script-src': `'self' ${webAssembly}`,
-    'style-src': `'self' ${reactAriaStyle}`,
-    // Pictures are made of what is drawn, and saved.
+    'script-src': `'self' ${wasmEvalSource}`,
+    'style-src': `'self' ${reactAriaStyleHash}`,
+    // Needed for exporting the stage as an image.
     'img-src': "'self' data: blob:",
     'font-src': "'self'",
     'connect-src': "'self'",
@@ -32,28 +32,28 @@ export const policy = (own = {}) =>
     'manifest-src': "'self'",
     'base-uri': "'none'",
     'form-action': "'none'",
-    ...own,
+    ...overrides,
   })
     .map(([name, sources]) => `${name} ${sources}`)
     .join('; ')
 
 /**
- * A Vite plugin. While developing, scripts and styles are put into the page as they change.
- * @param {string} broker the address of the one through which a hall takes part; empty where there is none
+ * Vite plugin that adds the policy to built pages. The dev server injects inline code, so it is exempt.
+ * @param {string} broker URL of the MQTT broker for live voting, or '' if there is none
  * @returns {import('vite').Plugin}
  */
-export const contentSecurityPolicy = (broker) => ({
+export const cspPlugin = (broker) => ({
   name: 'content-security-policy',
   apply: 'build',
   transformIndexHtml: {
     order: 'post',
-    // Before anything that it is to hold.
+    // The policy must precede everything that it restricts.
     handler: () => [
       {
         tag: 'meta',
         attrs: {
           'http-equiv': 'Content-Security-Policy',
-          content: policy(broker ? { 'connect-src': `'self' ${new URL(broker).origin}` } : {}),
+          content: buildCsp(broker ? { 'connect-src': `'self' ${new URL(broker).origin}` } : {}),
         },
         injectTo: 'head-prepend',
       },

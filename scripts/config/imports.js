@@ -64,7 +64,7 @@ export const noDynamicCycle = {
       const file = resolve(context.filename)
       const chain = findImportChain(resolve(dirname(file), specifier), file)
       if (!chain) return
-      const cycle = [file, ...chain].map((each) => relative(context.cwd, each)).join(' → ')
+      const cycle = [file, ...chain].map((path) => relative(context.cwd, path)).join(' → ')
       context.report({ node, message: `Import cycle: ${cycle}. Move the shared code into its own module.` })
     }),
 }

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 
 /**
- * A Vite plugin for where no file can be fetched, in Node and in the page as one file: the address of the programs' interpreter holds its
- * bytes. They are packed, as that page has them once more for each worker.
+ * Vite plugin that inlines the QuickJS WebAssembly as a data URL, for Node and the single-file build. It is gzipped,
+ * because the single-file build has one copy per worker.
  * @returns {import('vite').Plugin}
  */
-export const interpreterInline = () => ({
+export const inlineQuickJsPlugin = () => ({
   name: 'interpreter-inline',
   enforce: 'pre',
   load(id) {

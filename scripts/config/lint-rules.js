@@ -1,4 +1,3 @@
-/** Project-specific lint rules. */
 import { noDynamicCycle } from './imports.js'
 import { layers } from './layers.js'
 
@@ -34,7 +33,7 @@ const noGlob = {
 }
 
 /** The `Math` functions that ECMAScript specifies exactly. The others, and `**`, may differ between engines. */
-const exact = new Set([
+const exactMathFunctions = new Set([
   'abs',
   'ceil',
   'clz32',
@@ -52,11 +51,11 @@ const exact = new Set([
 const exactArithmetic = {
   /** @param {Context} context */
   create(context) {
-    /** @param {Node} node @param {string} what */
-    const report = (node, what) =>
+    /** @param {Node} node @param {string} subject */
+    const report = (node, subject) =>
       context.report({
         node,
-        message: `${what} may differ between JavaScript engines, and runs must be deterministic.`,
+        message: `${subject} may differ between JavaScript engines, and runs must be deterministic.`,
       })
     /** @param {Node} node */
     const checkOperator = (node) => {
@@ -71,15 +70,23 @@ const exactArithmetic = {
         const { type, object, computed, property } = node['parent']
         const isMember = type === 'MemberExpression' && object === node && !computed
         if (!isMember) report(node, '`Math` as a whole')
-        else if (!exact.has(property.name)) report(node, `Math.${property.name}`)
+        else if (!exactMathFunctions.has(property.name)) report(node, `Math.${property.name}`)
       },
     }
   },
 }
 
 const hasLetters = (/** @type {unknown} */ text) => typeof text === 'string' && /\p{L}{2}/u.test(text)
-/** Attributes that people see or hear. */
-const spoken = new Set(['aria-label', 'aria-description', 'aria-valuetext', 'title', 'alt', 'placeholder', 'label'])
+/** Attributes whose values are shown or read to users. */
+const textAttributes = new Set([
+  'aria-label',
+  'aria-description',
+  'aria-valuetext',
+  'title',
+  'alt',
+  'placeholder',
+  'label',
+])
 
 const noRawWords = {
   /** @param {Context} context */
@@ -94,7 +101,7 @@ const noRawWords = {
       JSXText: (node) => check(node, node['value']),
       /** @param {Node} node */
       JSXAttribute(node) {
-        if (spoken.has(node['name'].name)) check(node, node['value']?.value)
+        if (textAttributes.has(node['name'].name)) check(node, node['value']?.value)
       },
     }
   },

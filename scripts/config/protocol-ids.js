@@ -28,7 +28,7 @@ export function findProtocolFolder(id) {
  * A Vite plugin. Importing any file of a protocol's folder with `?protocol-id` gives that protocol's id as `id`.
  * @returns {import('vite').Plugin}
  */
-export const protocolIds = () => ({
+export const protocolIdsPlugin = () => ({
   name: 'protocol-ids',
   enforce: 'pre',
   load: {

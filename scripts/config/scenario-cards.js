@@ -1,30 +1,45 @@
-/** A Vite plugin. `scenarios/x.ts?card` exports what a library says of the scenario in that file, and nothing heavier. */
+/** Vite plugin. Importing `scenarios/x.ts?card` gives only the scenario's library metadata. */
 import { readFile } from 'node:fs/promises'
 import { transformWithOxc } from 'vite'
 
-const fields = ['id', 'title', 'chapter', 'question', 'protocol']
+const requiredFields = ['id', 'title', 'chapter', 'question', 'protocol']
 
-/** A scenario file is pure data that imports only types, so it can be looked at by itself. @param {string} file */
-async function scenarioIn(file) {
+/**
+ * Evaluates a scenario file on its own, which works because it imports only types.
+ * @param {string} file
+ */
+async function loadScenarioFile(file) {
   const { code } = await transformWithOxc(await readFile(file, 'utf8'), file)
   const { scenario } = await import(`data:text/javascript,${encodeURIComponent(code)}`)
-  const missing = fields.filter((field) => typeof scenario?.[field] !== 'string')
-  if (missing.length > 0) throw new Error(`${file}: its scenario has no ${missing.join(', ')}`)
+  const missing = requiredFields.filter((field) => typeof scenario?.[field] !== 'string')
+  if (missing.length > 0) throw new Error(`${file}: the scenario is missing ${missing.join(', ')}`)
   return scenario
 }
 
 /**
- * @typedef {{ do: string }} Line
+ * @typedef {{ do: string }} Intervention
  * @typedef {{ over?: { published?: object } }} Expectation
- * @typedef {{ id: string, title: string, patch: { script?: Line[] }, expect: Expectation[] }} Variant
+ * @typedef {{ id: string, title: string, patch: { script?: Intervention[] }, expect: Expectation[] }} Variant
  */
 
 /**
  * @param {{ id: string, title: string, chapter: string, question: string, protocol: string, card?: object, sources: { title: string }[],
- *   lesson?: { textbook: string, principle: string, reached?: object }, script: Line[], expect: Expectation[],
+ *   lesson?: { textbook: string, principle: string, reached?: object }, script: Intervention[], expect: Expectation[],
  *   variants?: Variant[] }} scenario
  */
-const cardOf = ({ id, title, chapter, question, protocol, card, sources, lesson, script, expect, variants = [] }) => ({
+const buildCard = ({
+  id,
+  title,
+  chapter,
+  question,
+  protocol,
+  card,
+  sources,
+  lesson,
+  script,
+  expect,
+  variants = [],
+}) => ({
   id,
   title,
   chapter,
@@ -34,13 +49,17 @@ const cardOf = ({ id, title, chapter, question, protocol, card, sources, lesson,
   sources: sources.map((source) => source.title),
   ...(lesson && { textbook: lesson.textbook, principle: lesson.principle }),
   hasGoal: lesson?.reached !== undefined,
-  hasPublished: [expect, ...variants.map((each) => each.expect)].flat().some(({ over }) => over?.published),
-  acts: [...new Set([script, ...variants.map(({ patch }) => patch.script ?? [])].flat().map((line) => line.do))],
+  hasPublished: [expect, ...variants.map((variant) => variant.expect)].flat().some(({ over }) => over?.published),
+  acts: [
+    ...new Set(
+      [script, ...variants.map(({ patch }) => patch.script ?? [])].flat().map((intervention) => intervention.do),
+    ),
+  ],
   variants: variants.map((variant) => ({ id: variant.id, title: variant.title })),
 })
 
 /** @returns {import('vite').Plugin} */
-export const scenarioCards = () => ({
+export const scenarioCardsPlugin = () => ({
   name: 'scenario-cards',
   enforce: 'pre',
   load: {
@@ -48,7 +67,7 @@ export const scenarioCards = () => ({
     async handler(id) {
       const file = id.replace(/\?card$/, '')
       this.addWatchFile(file)
-      const card = cardOf(await scenarioIn(file))
+      const card = buildCard(await loadScenarioFile(file))
       return { code: `export const card = ${JSON.stringify(card)}`, moduleType: 'js' }
     },
   },
