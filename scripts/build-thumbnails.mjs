@@ -10,6 +10,6 @@ const bundleDir = join(root, '.cache/pictures')
 
 await buildForNode([join(root, 'src/features/library/thumbnails/render-thumbnails.ts')], bundleDir)
 installBlankDom()
-const { renderAllThumbnails: thumbnails } = await import(pathToFileURL(join(bundleDir, 'render-thumbnails.js')).href)
-writeFileSync(join(root, 'dist/pictures.json'), JSON.stringify(await thumbnails()))
+const { renderAllThumbnails } = await import(pathToFileURL(join(bundleDir, 'render-thumbnails.js')).href)
+writeFileSync(join(root, 'dist/pictures.json'), JSON.stringify(await renderAllThumbnails()))
 rmSync(bundleDir, { recursive: true, force: true })

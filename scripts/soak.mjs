@@ -112,7 +112,13 @@ const soakSuites = [
     name: 'random faults on all protocols, 500 seeds each',
     start: (firstSeed) =>
       runUnitTests(
-        ['faults.test.ts', 'inserting.test.ts', 'src/content/protocols.test.ts', 'src/content/false-positives.test.ts'],
+        [
+          'faults.test.ts',
+          'auto-increment.test.ts',
+          'random-script.test.ts',
+          'src/content/protocols.test.ts',
+          'src/content/false-positives.test.ts',
+        ],
         {
           SEEDS: '500',
           FIRST_SEED: `${firstSeed}`,

@@ -26,8 +26,8 @@ const slowTests = [
   'src/features/share/untrusted-input.test.ts',
   'src/content/knobs-and-rules.test.ts',
   'src/core/checkers/sequential/check.random.test.ts',
-  'src/view-model/essay/book.{played,numbers}*.test.ts',
-  'src/content/protocols/*/arithmetic.test.ts',
+  'src/view-model/essay/book.{figures,numbers}*.test.ts',
+  'src/content/protocols/*/{availability-formulas,quorum-theory}.test.ts',
   'src/view-model/narration/counterfactual/find-difference.fuzz.test.ts',
   'src/view-model/narration/failure-combinations.test.ts',
 ]

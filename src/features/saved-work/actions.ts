@@ -23,7 +23,7 @@ import { runInterruptibly } from '../../ui/state/time-slicing.ts'
 
 /** User actions on saved work. If storage fails, the error is shown and nothing changes. */
 
-const { getState: getState, setState: setState } = useSavedWork
+const { getState, setState } = useSavedWork
 const toast = (text: string, undo?: () => void) => useUi.getState().showToast({ text, ...(undo && { undo }) })
 
 async function tryStorage(operation: () => Promise<void>): Promise<void> {

@@ -17,7 +17,7 @@ export function ChallengeNav({ current }: { current: Challenge | undefined }) {
     <nav aria-label={strings.challenges()} className="flex shrink-0 gap-1.5 overflow-x-auto px-4 py-2">
       {challenges.map(({ id, number, title }) => {
         const isDone = stored.get(id)?.solution !== undefined
-        const name = strings[isDone ? 'rungDone' : 'rung']({ number, title: translate(title) })
+        const name = strings[isDone ? 'challengeSolved' : 'challenge']({ number, title: translate(title) })
         return (
           <button
             key={id}

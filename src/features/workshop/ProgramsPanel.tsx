@@ -95,7 +95,7 @@ function CurrentProgram(props: ProgramEditingProps) {
         </Button>
         {starter !== undefined && (
           <Button variant="outline" onClick={() => replaceProgramText(props, workspace, starter)}>
-            {strings.useStarter()}
+            {strings.loadStarter()}
           </Button>
         )}
       </div>

@@ -91,7 +91,7 @@ export const strings = defineStrings('workshopPage', {
   asFile: 'Save as a file',
   fromFile: 'Replace by a file',
   invalidFile: '{name} cannot be read as a program, which is a text of at most {most} characters.',
-  useStarter: 'Start from the rung’s own program',
+  loadStarter: 'Start from the rung’s own program',
   beyondChallenges: 'Beyond the ladder',
   blank: 'Begin a blank program',
   blankTitle: 'A protocol of your own',

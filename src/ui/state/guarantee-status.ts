@@ -35,24 +35,24 @@ export function getGuaranteeList(player: Player): GuaranteeList {
     verdicts.map((verdict): GuaranteeStatus => {
       const { since, violatedAt = since, evidence } = verdict
       const needsExplanation = {
-        broken: violatedAt === endsAt,
+        violated: violatedAt === endsAt,
         holding: evidence.operations !== undefined,
         undecided: true,
-        untested: false,
+        vacuous: false,
       }
       return { ...verdict, status, needsExplanation: hasEnded && needsExplanation[status] }
     })
   const all = [
-    ...withStatus('broken', violated).toSorted((a, b) => getViolationTime(a) - getViolationTime(b)),
+    ...withStatus('violated', violated).toSorted((a, b) => getViolationTime(a) - getViolationTime(b)),
     ...withStatus('holding', holding),
     ...withStatus('undecided', undecided),
-    ...withStatus('untested', vacuous),
+    ...withStatus('vacuous', vacuous),
   ]
   const expected = new Set(
     run.plan.scenario.expect.flatMap((expectation) => ('check' in expectation ? [expectation.check] : [])),
   )
   const isPrimary = ({ check, status }: GuaranteeStatus, index: number) =>
-    (status === 'broken' && !isAskingQuestion(player)) ||
+    (status === 'violated' && !isAskingQuestion(player)) ||
     (expected.size > 0 ? expected.has(check) : index < DEFAULT_PRIMARY_COUNT)
   return {
     primary: all.filter(isPrimary),

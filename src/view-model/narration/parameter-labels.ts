@@ -31,7 +31,7 @@ const capitalize = (text: string): string => `${text.charAt(0).toUpperCase()}${t
 function getSettingName({ target }: SweepParameter, plan: Plan): string {
   if (target.kind === 'knob') return capitalize(getKnobName(target.knob))
   return target.kind === 'line'
-    ? strings.interventionTime({ interventionTime: describeIntervention(target.movable.intervention, plan) })
+    ? strings.interventionTime({ line: describeIntervention(target.movable.intervention, plan) })
     : strings[target.kind]()
 }
 
@@ -43,7 +43,7 @@ export function getParameterName(parameter: SweepParameter, plan: Plan): string 
   return isWidth(parameter) ? strings.width({ range: name }) : name
 }
 
-const units = { delay: 'ms', interventionTime: 'ms', loss: '%', delays: undefined, servers: undefined }
+const units = { delay: 'ms', line: 'ms', loss: '%', delays: undefined, servers: undefined }
 
 function getUnit({ target }: SweepParameter): string | undefined {
   const unit = target.kind === 'knob' ? target.knob.unit : units[target.kind]
@@ -89,7 +89,7 @@ export function getParameterNotes({ target, current, settingAt }: SweepParameter
       latestMs,
     } = target.movable
     return [
-      ...(end ? [strings.endsMove({ interventionTime: describeIntervention(end, plan) })] : []),
+      ...(end ? [strings.endsMove({ line: describeIntervention(end, plan) })] : []),
       ...(latestMs < Infinity ? [strings.endStays({ number: formatNumber(latestMs) })] : []),
     ]
   }

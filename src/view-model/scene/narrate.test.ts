@@ -1,4 +1,4 @@
-import { describe as describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { microsToMs } from '../../core/engine/protocol.ts'
 import { interventionKinds, type Intervention } from '../../core/engine/interventions.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'

@@ -242,7 +242,7 @@ const faultFormatters: Readonly<
       (view) => (view[kind] ? toggleFaultStrings[kind].state() : ''),
     ]),
   ) as Record<ToggleFaultKind, FaultFormatter>),
-  waiting: ({ state, deferredCount }) =>
+  deferredCount: ({ state, deferredCount }) =>
     state.up === 'paused' && deferredCount > 0 ? strings.waiting({ count: deferredCount }) : '',
 }
 

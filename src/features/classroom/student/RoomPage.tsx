@@ -35,7 +35,7 @@ export function RoomPage() {
         {phone && isInOtherTab ? (
           <FocusedHeading text={strings.inOtherTab()}>
             <Button variant="filled" onClick={() => joinRoom(phone.session.code)}>
-              {strings.useThisTab()}
+              {strings.switchToThisTab()}
             </Button>
           </FocusedHeading>
         ) : phone?.status === 'over' ? (

@@ -20,7 +20,7 @@ export const strings = defineStrings('phone', {
   lecturerAway: 'Your lecturer’s page is away. What you answer meanwhile is sent when it is back.',
   roomClosed: 'Your lecturer has closed the room.',
   inOtherTab: 'This browser takes part in another tab.',
-  useThisTab: 'Take part here',
+  switchToThisTab: 'Take part here',
   leave: 'Leave',
   openSimulator: 'Go on in the lab',
 

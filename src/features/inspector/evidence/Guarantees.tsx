@@ -54,7 +54,7 @@ function GuaranteeList({ guarantees, showsStatus, isOver }: ListProps) {
               aria-expanded={isOpen}
               onClick={() => {
                 setOpen(isOpen ? undefined : check)
-                if (guarantee.status === 'broken' && !isOpen) showEvidence(player, guarantee)
+                if (guarantee.status === 'violated' && !isOpen) showEvidence(player, guarantee)
               }}
               className="flex min-h-11 w-full items-baseline justify-between gap-4 py-2 text-start outline-offset-[-3px]"
             >
@@ -77,7 +77,7 @@ function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver
   const { plan } = usePlayer().run()
   const baseClass = 'shrink-0 text-end text-14'
   switch (guarantee.status) {
-    case 'broken':
+    case 'violated':
       return (
         <span className={`${baseClass} font-bold text-lost`}>
           <span aria-hidden="true">✕ </span>
@@ -93,7 +93,7 @@ function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver
       )
     case 'undecided':
       return <span className={`${baseClass} text-muted`}>{isOver ? strings.neverDecided() : strings.undecided()}</span>
-    case 'untested':
+    case 'vacuous':
       return <span className={`${baseClass} text-muted`}>{strings.vacuous()}</span>
   }
 }
@@ -134,7 +134,7 @@ function GuaranteeDetails({ guarantee }: { guarantee: GuaranteeStatus }) {
           ))}
         </ul>
       )}
-      {status === 'broken' && check === 'linearizable' && <LinearizabilityFailure />}
+      {status === 'violated' && check === 'linearizable' && <LinearizabilityFailure />}
     </div>
   )
 }

@@ -24,7 +24,7 @@ export const usePredictionStore = create<{ readonly prediction: Prediction | nul
 /** Returns true while the run has not ended and none of its primary guarantees is violated. */
 export function canPredict(player: Player): boolean {
   const { primary, hasEnded } = getGuaranteeList(player)
-  return !hasEnded && primary.length > 0 && primary.every(({ status }) => status !== 'broken')
+  return !hasEnded && primary.length > 0 && primary.every(({ status }) => status !== 'violated')
 }
 
 /** Pauses playback to ask which guarantee will be violated, and resumes after the answer. */

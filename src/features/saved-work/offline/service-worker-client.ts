@@ -78,12 +78,10 @@ async function warnIfStale(): Promise<void> {
   const page = response?.ok ? await response.text() : ''
   if (name === undefined || !isAppPage(page) || page.includes(name)) return
   const reload = { label: strings.reload(), onClick: () => location.reload() }
-  useUi
-    .getState()
-    .setNotice({
-      text: hasStorageFailed() ? strings.staleVersion() : strings.staleVersionAutosaved(),
-      actions: [reload],
-    })
+  useUi.getState().setNotice({
+    text: hasStorageFailed() ? strings.staleVersion() : strings.staleVersionAutosaved(),
+    actions: [reload],
+  })
 }
 
 /** Returns the entry script's URL, which identifies the version of the app. */

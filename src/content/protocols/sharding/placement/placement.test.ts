@@ -30,7 +30,7 @@ function resize(
   placement: ShardPlacement,
   from: number,
   to: number,
-  { tokens = 100, family: prefix = 'n', count = 1000 } = {},
+  { tokens = 100, prefix = 'n', count = 1000 } = {},
 ) {
   const config = mapConfig(placement, tokens, count)
   const before = createShardMap(names(from, prefix), config)
