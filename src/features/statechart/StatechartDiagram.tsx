@@ -5,7 +5,7 @@ import {
   wrapWords,
   type TransitionArrow,
 } from '../../view-model/scene/statechart/transition-arrows.ts'
-import { toRoundedSvgPath, type ChartPoint } from '../../view-model/scene/statechart/geometry.ts'
+import { toRoundedSvgPath } from '../../view-model/scene/statechart/geometry.ts'
 import {
   statechartSizes,
   type PlacedArrow,
@@ -16,6 +16,7 @@ import { strings as modelStrings } from '../../view-model/scene/statechart/strin
 import type { StatechartStatus } from './node-status.ts'
 import './statechart.css'
 import { strings } from './strings.ts'
+import type { Point } from '../../view-model/scene/layout/geometry.ts'
 
 interface StatechartDiagramProps extends Partial<Pick<StatechartStatus, 'kind' | 'up' | 'activeStates'>> {
   readonly label: string
@@ -170,7 +171,7 @@ const ArrowLabel = memo(function ArrowLabel({ placed, taken, maxChars }: ArrowLa
 
 const HEAD_PX = 8
 
-function arrowheadPath(points: readonly ChartPoint[]): string {
+function arrowheadPath(points: readonly Point[]): string {
   const tip = points.at(-1)
   const previous = points.at(-2)
   if (!tip || !previous) return ''

@@ -7,6 +7,7 @@ import { createShareLink, openShareLink } from '../../runtime/share-link/share-r
 import { Run } from '../../runtime/run.ts'
 import { getRunStatus } from './run-status.ts'
 import { getCaption } from './caption.ts'
+import { loadLibraryRun } from './testing/sample-runs.ts'
 
 /** These tests cover the captions of runs with user edits. */
 
@@ -36,8 +37,7 @@ test('leases: uses the past tense for a worker that has stopped working on a tas
 })
 
 test('E9: does not claim that a successor lacks an update just because it is not resent', async () => {
-  const scenario = await loadScenario('E9')
-  const authoredRun = Run.create(scenario, await loadProtocol(scenario.protocol))
+  const authoredRun = await loadLibraryRun('E9')
   const run = authoredRun.intervene({ at: 230_000, step: 0 }, { atMs: 230, do: 'crash', node: 'n5' })
   expect(captionTextAt(run, 611)).toBe(
     'S4 now comes after S2, and S2 does not send it what the tail has not confirmed, whether S4 has it or not: x = 2.',
@@ -45,8 +45,7 @@ test('E9: does not claim that a successor lacks an update just because it is not
 })
 
 test('D2: reports the lost write while the timestamp invariant still holds', async () => {
-  const scenario = await loadScenario('D2')
-  const run = Run.create(scenario, await loadProtocol(scenario.protocol))
+  const run = await loadLibraryRun('D2')
   expect(captionTextAt(run, 4500)).toMatch(/^Ana was told OK for x = new. It is lost\./)
   const { holding } = getRunStatus(run, run.timeline.frontier)
   expect(holding.map(({ title }) => title)).toContain(
@@ -55,8 +54,7 @@ test('D2: reports the lost write while the timestamp invariant still holds', asy
 })
 
 test('E2: counts writes that a crashed server would roll back on restart as lost', async () => {
-  const scenario = await loadScenario('E2')
-  const authoredRun = Run.create(scenario, await loadProtocol(scenario.protocol))
+  const authoredRun = await loadLibraryRun('E2')
   const run = authoredRun.intervene({ at: 1_280_000, step: 0 }, { atMs: 1280, do: 'crash', node: 'n3' })
   expect(captionTextAt(run, 7000)).toMatch(/^Ana was told OK for 30 writes that are lost\./)
   expect(describeLastEditEffect(run, run.timeline.frontier)?.now).toBe('30 acknowledged writes are lost all the same.')

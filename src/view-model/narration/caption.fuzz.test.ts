@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
-import { applyRandomEdits, getScenarioCases, pickScenarioCase } from './counterfactual/testing/edited-runs.ts'
+import { applyRandomEdits, pickScenarioCase } from './counterfactual/testing/edited-runs.ts'
 import { describeAppliedEdits } from './counterfactual/testing/verify-edited-run.ts'
 import { RunOracle } from './counterfactual/testing/run-oracle.ts'
 import { lintSentence } from './counterfactual/testing/verify-wording.ts'
@@ -12,18 +12,12 @@ import { spellCount } from './counterfactual/phrases.ts'
 import { formatTime } from '../scene/display-names.ts'
 import { getRunStatus } from './run-status.ts'
 import { getCaption, type Caption } from './caption.ts'
+import { libraryCases } from './counterfactual/testing/library-cases.ts'
 
 /** Set `SEEDS` and `FIRST_SEED` in the environment to run more or different seeds. */
 const SEEDS = Number(process.env['SEEDS'] ?? 15)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 const MAX_FAILURES = 12
-
-const cases = await Promise.all(
-  scenarioIds.map(async (id) => {
-    const scenario = await loadScenario(id)
-    return getScenarioCases(scenario, await loadProtocol(scenario.protocol))
-  }),
-)
 
 /** Returns an error if the caption's number of lost writes differs from the oracle's. */
 function checkLostCount({ text }: Caption, run: RunOracle, at: Micros): readonly string[] {
@@ -56,7 +50,7 @@ function findProblems(run: Run, oracle: RunOracle, at: Micros): readonly string[
 }
 
 function checkSeed(seed: number): string | undefined {
-  const edited = applyRandomEdits(pickScenarioCase(cases, seed), seed)
+  const edited = applyRandomEdits(pickScenarioCase(libraryCases, seed), seed)
   const { run, sampleTimes } = edited
   const { plan } = run
   const oracle = new RunOracle(plan.scenario, plan.protocol)

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { loadProtocol } from '../../content/protocol-registry.ts'
-import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import { Run } from '../../runtime/run.ts'
-import { momentAtMs, runLibraryScenario, runDefaultScenario } from './testing/sample-runs.ts'
+import { scenarioIds } from '../../content/scenario-registry.ts'
+import {
+  momentAtMs,
+  runLibraryScenario,
+  runDefaultScenario,
+  loadLibraryRun,
+  runWithAdded,
+} from './testing/sample-runs.ts'
 import { getOperationRows, type OperationRow } from './operation-rows.ts'
 
 const formatRow = ({ clientName, request, outcomeText, detail }: OperationRow) =>
@@ -48,8 +51,7 @@ test('never shows an unknown outcome as failed', () => {
 
 test('B1: reveals only at the end of the run that a timed-out write had no effect', async () => {
   const authored = await runLibraryScenario('B1')
-  const run = authored.edit([...authored.plan.script, { atMs: 0, do: 'drop', from: 'c1', to: 'n1', nth: 3 }])
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = runWithAdded(authored, { atMs: 0, do: 'drop', from: 'c1', to: 'n1', nth: 3 })
   expect(rowsAt(run, 499)[2]).toBe('Ana send m3: no answer, Ana cannot know whether it was done')
   expect(rowsAt(run, 500)).toEqual([
     'Ana send m1: no answer, on Ben',
@@ -59,17 +61,14 @@ test('B1: reveals only at the end of the run that a timed-out write had no effec
 })
 
 test('B1 fixed: shows an acknowledged message as "no longer on any server" after a wipe', async () => {
-  const run = Run.create(applyVariant(await loadScenario('B1'), 'fixed'), await loadProtocol('channel'))
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = await runLibraryScenario('B1', 'fixed')
   expect(rowsAt(run, 499)[0]).toBe('Ana send m1: answered at 0.020 s, on Ben')
-  const wiped = run.edit([...run.plan.script, { atMs: 300, do: 'wipe', node: 'n1' }])
-  wiped.timeline.advanceTo(run.plan.endsAt)
+  const wiped = runWithAdded(run, { atMs: 300, do: 'wipe', node: 'n1' })
   expect(rowsAt(wiped, 500)[0]).toBe('Ana send m1: answered at 0.020 s, no longer on any server')
 })
 
 test('does not show the unknown-effect hint for a timed-out read', async () => {
-  const run = Run.create(await loadScenario('I6'), await loadProtocol('two-phase-commit'))
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = await runLibraryScenario('I6')
   expect(rowsAt(run, 5800)).toContain('Ben read the account of S3: no answer')
   const late = getOperationRows(run, momentAtMs(run, 9000)).find(({ outcomeText }) =>
     outcomeText.startsWith('answered late'),
@@ -79,20 +78,18 @@ test('does not show the unknown-effect hint for a timed-out read', async () => {
 
 test('I6: shows an aborted transfer as unknown if the client got no response', async () => {
   const authored = await runLibraryScenario('I6')
-  const run = authored.edit([...authored.plan.script, { atMs: 1000, do: 'crash', node: 'n1' }])
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = runWithAdded(authored, { atMs: 1000, do: 'crash', node: 'n1' })
   expect(rowsAt(run, 38_000)[0]).toMatch(/^Ana transfer 100.*: no answer, Ana cannot know whether it was done$/)
 })
 
 test('shows OK for an operation with no replicated write and no return value', async () => {
-  const run = Run.create(await loadScenario('I6'), await loadProtocol('two-phase-commit'))
+  const run = await loadLibraryRun('I6')
   run.timeline.advanceTo(2_000_000)
   expect(rowsAt(run, 2000)).toContainEqual(expect.stringMatching(/^Ana transfer 100.*: OK$/))
 })
 
 test('shows a transaction as committed with its steps, or as rolled back', async () => {
-  const run = Run.create(applyVariant(await loadScenario('I5'), 'fixed'), await loadProtocol('transactions'))
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = await runLibraryScenario('I5', 'fixed')
   expect(rowsAt(run, run.plan.scenario.endMs)).toEqual([
     'Ana transaction: committed, finds ana = 1 and ben = 1, writes ana = 0',
     'Ben transaction: rolled back',
@@ -101,11 +98,9 @@ test('shows a transaction as committed with its steps, or as rolled back', async
 
 test('shows no raw JSON or node ids in any scenario', { timeout: 60_000 }, async () => {
   for (const id of scenarioIds) {
-    const scenario = await loadScenario(id)
-    const run = Run.create(scenario, await loadProtocol(scenario.protocol))
-    run.timeline.advanceTo(run.plan.endsAt)
+    const run = await runLibraryScenario(id)
     const ids = run.plan.nodes.filter(({ name, ...node }) => name !== node.id).map((node) => node.id)
-    for (const row of rowsAt(run, scenario.endMs)) {
+    for (const row of rowsAt(run, run.plan.scenario.endMs)) {
       expect(row).not.toMatch(/[[\]{}"]|undefined/)
       expect(row.split(/[^\w-]+/).filter((word) => ids.includes(word))).toEqual([])
     }

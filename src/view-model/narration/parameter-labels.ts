@@ -5,6 +5,7 @@ import type { ParameterSetting } from '../../runtime/batch/sweep-grid.ts'
 import { isCensored, lowerBoundOf, type CensoredNumber } from '../../runtime/batch/sample.ts'
 import { defineStrings, translate } from '../../lib/i18n.ts'
 import { formatNumber } from './format-metrics.ts'
+import { capitalize } from '../scene/display-names.ts'
 
 const strings = defineStrings('dials', {
   width: '{range}: its width',
@@ -24,8 +25,6 @@ const strings = defineStrings('dials', {
   atLeast: '≥ {number}',
   notYet: 'not yet (at least {number})',
 })
-
-const capitalize = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`
 
 /** Returns the name of the setting that a parameter changes. Both parameters of a range share it. */
 function getSettingName({ target }: SweepParameter, plan: Plan): string {

@@ -6,7 +6,7 @@ import { describeInterventions } from '../scene/intervention-labels.ts'
 import { getCaption } from './caption.ts'
 import { describeUserEdit } from './counterfactual/describe-action.ts'
 import { getRunPairAt } from './counterfactual/run-pair.ts'
-import { momentAtMs, runLibraryScenario, runDefaultScenario } from './testing/sample-runs.ts'
+import { momentAtMs, runLibraryScenario, runDefaultScenario, runWithAdded } from './testing/sample-runs.ts'
 
 const crashes = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
   nodes.map((node) => ({ atMs, do: 'crash', node }))
@@ -15,8 +15,7 @@ test('the verdict and the caption name all servers that crashed together', async
   const run = await runLibraryScenario('A8')
   const verdict = verdictsAt(run, momentAtMs(run, 6000)).find(({ check }) => check === 'acked-writes-survive')
   expect(verdict?.why).toMatch(/its last live copies went when n2, n3 and n4 crashed at 2005 ms\.$/)
-  const edited = run.edit([...run.plan.script, ...crashes(50, 'n8', 'n9')])
-  edited.timeline.advanceTo(edited.plan.endsAt)
+  const edited = runWithAdded(run, ...crashes(50, 'n8', 'n9'))
   expect(getCaption(edited, momentAtMs(edited, 50)).text).toMatch(/^S8 and S9 crash at the same time/)
 })
 

@@ -77,3 +77,5 @@ export const camelCaseToWords = (name: string): string =>
 
 /** Formats the name of a partition side as `Side 1`. Uses numbers because nodes are often named by letters. */
 export const formatSideName = (index: number): string => strings.side({ number: index + 1 })
+
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

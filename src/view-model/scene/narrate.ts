@@ -5,7 +5,7 @@ import { engineNotes, type TraceEvent, type TraceEventOf } from '../../core/engi
 import { isLifecycleIntervention } from '../../core/engine/user-edits.ts'
 import { translate } from '../../lib/i18n.ts'
 import { replaceIdsWithNames } from './protocol-view-cache.ts'
-import { joinWithCommas, formatList, getNodeName, camelCaseToWords, formatTime } from './display-names.ts'
+import { joinWithCommas, formatList, getNodeName, camelCaseToWords, formatTime, capitalize } from './display-names.ts'
 import {
   formatResponseValue,
   isReadOnly,
@@ -31,7 +31,7 @@ export interface NarrationContext {
 }
 
 export const toSentence = (text: string) => {
-  const first = text.charAt(0).toUpperCase() + text.slice(1)
+  const first = capitalize(text)
   return /[.!?…]$/.test(first) ? first : strings.sentence({ text: first })
 }
 

@@ -5,14 +5,18 @@ import type { CueFocus } from '../../core/engine/scenario.ts'
 import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
 import type { World } from '../../core/engine/world.ts'
 import { getNodeName, formatTime, type NameLookup } from './display-names.ts'
-import { getUndeliveredEvents, type UndeliveredEvent } from './undelivered.ts'
 import type { Point } from './layout/geometry.ts'
 import type { StageLayout } from './layout/stage-layout.ts'
 import { findPartitionLabelSlot } from './layout/partition-label.ts'
 import { estimatePacketHalfSize } from './layout/stage-sizes.ts'
 import type { TextSlot } from './layout/label-slots.ts'
 import { buildLinkModels, pairKey, getEffectivePartition, withoutLinkFaults, type LinkModel } from './link-model.ts'
-import { buildUndeliveredMarkers, type UndeliveredMarker } from './undelivered-markers.ts'
+import {
+  buildUndeliveredMarkers,
+  type UndeliveredMarker,
+  getUndeliveredEvents,
+  type UndeliveredEvent,
+} from './undelivered-markers.ts'
 import { getVisuals } from './protocol-view-cache.ts'
 import {
   formatNodeClock,

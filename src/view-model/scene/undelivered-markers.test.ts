@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { getUndeliveredEvents, type UndeliveredEvent } from './undelivered.ts'
-import { buildUndeliveredMarkers } from './undelivered-markers.ts'
+import { buildUndeliveredMarkers, getUndeliveredEvents, type UndeliveredEvent } from './undelivered-markers.ts'
 import { stubUndeliveredEvent, stubProtocol } from './testing/world-builders.ts'
 import type { LinkPath } from './link-geometry.ts'
 

@@ -1,12 +1,32 @@
 import type { Micros, Protocol } from '../../core/engine/protocol.ts'
-import type { LossReason } from '../../core/engine/trace.ts'
-import type { UndeliveredEvent } from './undelivered.ts'
+import type { LossReason, TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 import { formatMessageLabel } from './protocol-view-cache.ts'
 import type { Point } from './layout/geometry.ts'
 import type { NameLookup } from './display-names.ts'
 import { messageIdToKey } from './packet-model.ts'
 import { strings } from './strings.ts'
 import { getPacketPosition, easePacketProgress, type LinkPath } from './link-geometry.ts'
+
+/** The trace event for a message that was not delivered. */
+export type UndeliveredEvent = TraceEventOf<'gone'>
+
+/** Limit on how far back the trace is scanned. Enough for a busy cluster. */
+const MAX_SCANNED_EVENTS = 3000
+
+/** Returns the undelivered messages at or after `since` among the first `count` events, newest first. */
+export function getUndeliveredEvents(
+  trace: readonly TraceEvent[],
+  count: number,
+  since: Micros,
+): readonly UndeliveredEvent[] {
+  const undelivered: UndeliveredEvent[] = []
+  for (let i = count - 1; i >= 0 && i >= count - MAX_SCANNED_EVENTS; i--) {
+    const event = trace[i]
+    if (!event || event.at < since) break
+    if (event.kind === 'gone') undelivered.push(event)
+  }
+  return undelivered
+}
 
 /** A fading marker that shows where and why a message was not delivered. */
 export interface UndeliveredMarker extends Point {

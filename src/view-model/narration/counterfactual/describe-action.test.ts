@@ -5,7 +5,7 @@ import { getUserEdits } from '../../../core/engine/user-edits.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
-import { runDefaultScenario } from '../testing/sample-runs.ts'
+import { runDefaultScenario, loadLibraryRun, runWithAdded } from '../testing/sample-runs.ts'
 import { describeUserEdit, describeEditWithDuration } from './describe-action.ts'
 
 type Links = readonly (readonly [string, string])[]
@@ -74,11 +74,9 @@ test.each<[string, string, string, readonly Intervention[]]>([
   ['the script', 'D2', 'S1', []],
   ['another edit', 'A3', 'Site 1', [{ atMs: 50.5, do: 'skew', node: 'S1', offsetMs: 0 }]],
 ])('says when a clock skew is overridden by %s', async (_source, id, name, others) => {
-  const scenario = await loadScenario(id)
-  const authored = Run.create(scenario, await loadProtocol(scenario.protocol))
+  const authored = await loadLibraryRun(id)
   const skew = { atMs: 0, do: 'skew', node: 'S1', offsetMs: 9000 } as const
-  const run = authored.edit([...authored.plan.script, skew, ...others])
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = runWithAdded(authored, skew, ...others)
   const [edit] = getUserEdits(run.plan)
   const texts = [50_499, 50_500].map((at) => edit && describeEditWithDuration(edit, run, run.timeline.momentAt(at)))
   expect(texts).toEqual([
@@ -114,8 +112,7 @@ test('adds the end time once a fault is over', () => {
 test('does not report a partition as healed while another one separates the same nodes', () => {
   const authored = runDefaultScenario()
   const describeWith = (...interventions: readonly Intervention[]) => {
-    const run = authored.edit([...authored.plan.script, ...interventions])
-    run.timeline.advanceTo(run.plan.endsAt)
+    const run = runWithAdded(authored, ...interventions)
     return [8549, 8550].map((ms) => {
       const [edit] = getUserEdits(run.plan)
       return edit && describeEditWithDuration(edit, run, run.timeline.momentAt(ms * 1000))

@@ -1,5 +1,5 @@
 import type { Plan } from '../../../core/engine/plan.ts'
-import { formatTime } from '../../scene/display-names.ts'
+import { formatTime, capitalize } from '../../scene/display-names.ts'
 import type { Claim, Finding } from './claims.ts'
 import { describeClaimPair, describeClaim } from './describe-claim.ts'
 import { formatNodeNames } from './phrases.ts'
@@ -86,5 +86,3 @@ function fitToLength(
   if (!first || rest.length === 0 || words.length <= maxWords) return claims
   return first.is === 'takesOver' ? fitToLength(rest, maxWords, describe) : [first]
 }
-
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -3,7 +3,7 @@ import type { Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 
 /** Whether an event happens at a single node. Excludes script events and the sending or loss of messages. */
-const isNodeActivity = (event: TraceEvent): event is Exclude<TraceEvent, { kind: 'script' }> =>
+export const isNodeActivity = (event: TraceEvent): event is Exclude<TraceEvent, { kind: 'script' }> =>
   event.kind !== 'script' && event.kind !== 'send' && event.kind !== 'gone'
 
 /** Returns true if any node that is not ignored has had different events in the two runs by time `at`. */

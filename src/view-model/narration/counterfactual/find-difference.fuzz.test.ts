@@ -1,25 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
 import { formatTime } from '../../scene/display-names.ts'
-import { applyRandomEdits, getScenarioCaseName, getScenarioCases, pickScenarioCase } from './testing/edited-runs.ts'
+import { applyRandomEdits, getScenarioCaseName, pickScenarioCase } from './testing/edited-runs.ts'
 import { describeAppliedEdits, verifyEditedRun } from './testing/verify-edited-run.ts'
+import { libraryCases } from './testing/library-cases.ts'
 
 /** Set `SEEDS` and `FIRST_SEED` in the environment to run more or different seeds. */
 const SEEDS = Number(process.env['SEEDS'] ?? 20)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 const MAX_FAILURES = 5
 
-const cases = await Promise.all(
-  scenarioIds.map(async (id) => {
-    const scenario = await loadScenario(id)
-    return getScenarioCases(scenario, await loadProtocol(scenario.protocol))
-  }),
-)
-
 /** Returns a message for each false narration under a seed, with the edits and a link to the moment. */
 function checkSeed(seed: number, name?: string): readonly string[] {
-  const scenarioCase = pickScenarioCase(cases, seed, name)
+  const scenarioCase = pickScenarioCase(libraryCases, seed, name)
   const edited = applyRandomEdits(scenarioCase, seed)
   const { plan } = edited.run
   return verifyEditedRun(edited)

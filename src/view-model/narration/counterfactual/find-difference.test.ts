@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest'
-import { loadScenario } from '../../../content/scenario-registry.ts'
 import { getUserEdits } from '../../../core/engine/user-edits.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
 import { Run } from '../../../runtime/run.ts'
 import { getObservableState, type ObservableState } from './observable-state.ts'
 import { describeLastEditEffect } from './find-difference.ts'
@@ -10,11 +8,7 @@ import { getLeaderClaim, compareLeaders } from './compare-leadership.ts'
 import { withoutSpoilers } from './describe-finding.ts'
 import { compareImpact } from './comparators.ts'
 import { getWritesClaim } from './writes.ts'
-
-const loadRun = async (id: string): Promise<Run> => {
-  const scenario = await loadScenario(id)
-  return Run.create(scenario, await loadProtocol(scenario.protocol))
-}
+import { loadLibraryRun } from '../testing/sample-runs.ts'
 
 const describeAtEnd = (run: Run) => {
   run.timeline.advanceTo(run.plan.endsAt)
@@ -22,7 +16,7 @@ const describeAtEnd = (run: Run) => {
 }
 
 test('treats moving an intervention earlier as one edit and compares with the original time', async () => {
-  const authored = await loadRun('E3')
+  const authored = await loadLibraryRun('E3')
   const run = authored.edit(
     authored.plan.script.map((entry) => (entry.do === 'heal' ? { ...entry, atMs: 5150 } : entry)),
   )
@@ -36,7 +30,7 @@ test('treats moving an intervention earlier as one edit and compares with the or
 })
 
 test('compares an edited partition with the one that it replaced', async () => {
-  const authored = await loadRun('G4')
+  const authored = await loadLibraryRun('G4')
   const [replaced, ...rest] = authored.plan.script
   const sides = [
     ['n1', 'c1'],
@@ -61,7 +55,7 @@ test('withoutSpoilers does not attribute claims that hold in both runs to the ed
 })
 
 test('J8: ignores impact values that have the same wording', async () => {
-  const run = await loadRun('J8')
+  const run = await loadLibraryRun('J8')
   const state = getObservableState(run, run.timeline.momentAt(0))
   const differ = (impact: number, other: number) =>
     compareImpact({ ...state, impact }, { ...state, impact: other }) !== undefined
@@ -69,14 +63,14 @@ test('J8: ignores impact values that have the same wording', async () => {
 })
 
 test('works on a run that has not been simulated yet', async () => {
-  const { plan } = await loadRun('E3')
+  const { plan } = await loadLibraryRun('E3')
   const script = [...plan.scenario.script, { atMs: 5060, do: 'crash', node: 'n2' } as const]
   const run = Run.create({ ...plan.scenario, script }, plan.protocol, plan.scenario)
   expect(describeLastEditEffect(run, { at: 5_060_000, step: 0 })?.now).toBe('Nobody else has noticed yet.')
 })
 
 test('still reports writes as out of reach after the run is extended', async () => {
-  const authored = await loadRun('E1')
+  const authored = await loadLibraryRun('E1')
   const run = authored.edit([...authored.plan.script, { atMs: 1100, do: 'crash', node: 'n2' }]).extend()
   run.timeline.advanceTo(run.plan.endsAt)
   const texts = [5, 5.5, 6.25].map((at) => describeLastEditEffect(run, run.timeline.momentAt(at * 1_000_000))?.now)
@@ -84,7 +78,7 @@ test('still reports writes as out of reach after the run is extended', async () 
 })
 
 test('names crashed servers as the reason only if they store every unreachable write', async () => {
-  const authored = await loadRun('E1')
+  const authored = await loadLibraryRun('E1')
   const unreachableAfter = (...interventions: readonly Intervention[]) => {
     const run = authored.edit([...authored.plan.script, ...interventions])
     run.timeline.advanceTo(600_000)
@@ -99,7 +93,7 @@ test('names crashed servers as the reason only if they store every unreachable w
 })
 
 test('ignores a leader difference caused by a small shift in election time', async () => {
-  const authored = await loadRun('E3')
+  const authored = await loadLibraryRun('E3')
   const run = authored.edit([
     ...authored.plan.script,
     { atMs: 5060, do: 'slowLink', from: 'n2', to: 'n3', delayMs: 30 },

@@ -1,27 +1,21 @@
 import { expect, test } from 'vitest'
-import { loadScenario } from '../../../content/scenario-registry.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { applyVariant } from '../../../core/engine/parse-scenario.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { Run } from '../../../runtime/run.ts'
+import type { Run } from '../../../runtime/run.ts'
 import { describeIntervention } from '../../scene/intervention-labels.ts'
 import { describeLastEditEffect, findLastEditEffect } from './find-difference.ts'
 import { isFindingStillTrue, refreshFindingCounts } from './revalidate.ts'
 import { sampleEdits } from './testing/sample-edits.ts'
 import { narrationRegressionCases } from './testing/regression-cases.ts'
+import { loadLibraryRun, runWithAdded } from '../testing/sample-runs.ts'
 
 const authoredRuns = new Map<string, Run>()
 
 /** Simulates a scenario such as `E3` or `E3 fixed` to its end with the given edits. */
 async function runWithEdits(name: string, edits: readonly Intervention[]): Promise<Run> {
   const [id = '', variant] = name.split(' ')
-  const base = await loadScenario(id)
-  const scenario = variant === undefined ? base : applyVariant(base, variant)
-  const authored = authoredRuns.get(name) ?? Run.create(scenario, await loadProtocol(scenario.protocol))
+  const authored = authoredRuns.get(name) ?? (await loadLibraryRun(id, variant))
   authoredRuns.set(name, authored)
-  const run = authored.edit([...authored.plan.script, ...edits])
-  run.timeline.advanceTo(run.plan.endsAt)
-  return run
+  return runWithAdded(authored, ...edits)
 }
 
 function describeEffectAt(run: Run, at: number): readonly string[] {

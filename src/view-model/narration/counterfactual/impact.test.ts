@@ -5,6 +5,7 @@ import { loadProtocol, loadProtocolFor } from '../../../content/protocol-registr
 import { openShareLink } from '../../../runtime/share-link/share-run.ts'
 import { Run } from '../../../runtime/run.ts'
 import { describeLastEditEffect } from './find-difference.ts'
+import { runWithAdded } from '../testing/sample-runs.ts'
 
 const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 
@@ -12,8 +13,7 @@ const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 async function describeEffectAt(link: string, intervention: Intervention, ...seconds: readonly number[]) {
   const { scenario } = await openShareLink(link, registry)
   const authored = Run.create(scenario, await loadProtocol(scenario.protocol))
-  const run = authored.edit([...authored.plan.script, intervention])
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = runWithAdded(authored, intervention)
   return seconds.map((at) => describeLastEditEffect(run, run.timeline.momentAt(at * 1_000_000))?.now)
 }
 

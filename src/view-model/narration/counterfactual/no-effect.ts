@@ -6,6 +6,7 @@ import type { World } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { ObservableState } from './observable-state.ts'
 import type { Claim, NoEffectReason } from './claims.ts'
+import { isNodeActivity } from './divergence.ts'
 
 /** Returns a claim if the edit was skipped, is pending, was redundant or skewed an unused clock. */
 export function getNoOpClaim({ world, run }: ObservableState, edit: UserEdit): Claim | undefined {
@@ -93,8 +94,6 @@ export function findNoEffectReason(
   const [link] = links
   return isQuiet && link ? { is: 'quiet', node: link[0], to: link[1] } : undefined
 }
-
-const isNodeActivity = ({ kind }: TraceEvent): boolean => !['script', 'send', 'gone'].includes(kind)
 
 const eventsSinceEdit = ({ run: { timeline }, moment, editAt }: ObservableState): readonly TraceEvent[] =>
   timeline.trace.slice(timeline.traceCount(timeline.momentAt(editAt - 1)), timeline.traceCount(moment))

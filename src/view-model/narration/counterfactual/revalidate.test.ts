@@ -1,16 +1,12 @@
 import { expect, test } from 'vitest'
-import { loadScenario } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { Run } from '../../../runtime/run.ts'
 import { findLastEditEffect } from './find-difference.ts'
 import { isFindingStillTrue, refreshFindingCounts } from './revalidate.ts'
+import { loadLibraryRun, runWithAdded } from '../testing/sample-runs.ts'
 
 async function runWithEdits(id: string, ...edits: readonly Intervention[]) {
-  const scenario = await loadScenario(id)
-  const authored = Run.create(scenario, await loadProtocol(scenario.protocol))
-  const run = authored.edit([...authored.plan.script, ...edits])
-  run.timeline.advanceTo(run.plan.endsAt)
+  const authored = await loadLibraryRun(id)
+  const run = runWithAdded(authored, ...edits)
   return { run, at: (ms: number) => run.timeline.momentAt(ms * 1000) }
 }
 

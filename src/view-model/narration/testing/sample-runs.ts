@@ -11,17 +11,26 @@ const protocol = await loadProtocol(scenario.protocol)
 /** Simulates the default scenario without cues. Ana's x = 2 is acknowledged at 4.3 s and later lost. */
 export function runDefaultScenario(script?: readonly Intervention[]): Run {
   const { beats: _, ...opening } = applyVariant(scenario, 'opening')
-  const run = Run.create(script ? { ...opening, script: [...script] } : opening, protocol)
-  run.timeline.advanceTo(run.plan.endsAt)
-  return run
+  return finishRun(Run.create(script ? { ...opening, script: [...script] } : opening, protocol))
 }
 
 export const momentAtMs = (run: Run, ms: number): Moment => run.timeline.momentAt(ms * 1000)
 
-/** Loads a library scenario and simulates it to its end. */
-export async function runLibraryScenario(id: string): Promise<Run> {
+/** Creates the run of a library scenario, or of one of its variants, without simulating it. */
+export async function loadLibraryRun(id: string, variant?: string): Promise<Run> {
   const loaded = await loadScenario(id)
-  const run = Run.create(loaded, await loadProtocol(loaded.protocol))
+  return Run.create(variant === undefined ? loaded : applyVariant(loaded, variant), await loadProtocol(loaded.protocol))
+}
+
+/** Loads a library scenario and simulates it to its end. */
+export const runLibraryScenario = async (id: string, variant?: string): Promise<Run> =>
+  finishRun(await loadLibraryRun(id, variant))
+
+/** Appends interventions to a run's script and simulates the edited run to its end. */
+export const runWithAdded = (run: Run, ...added: readonly Intervention[]): Run =>
+  finishRun(run.edit([...run.plan.script, ...added]))
+
+function finishRun(run: Run): Run {
   run.timeline.advanceTo(run.plan.endsAt)
   return run
 }

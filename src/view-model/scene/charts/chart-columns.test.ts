@@ -1,8 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadScenario } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
 import { getAvailability } from '../../../core/checkers/service-metrics.ts'
-import { Run } from '../../../runtime/run.ts'
 import {
   getSuccessfulCallsBetween,
   getAvailabilityUpTo,
@@ -12,6 +9,7 @@ import {
 } from './chart-columns.ts'
 import { getTimeBins } from './time-bins.ts'
 import { callEvent, deliverEvent, lossEvent, returnEvent, binEvents } from './testing/trace-events.ts'
+import { loadLibraryRun } from '../../narration/testing/sample-runs.ts'
 
 const bins = binEvents(450, [
   callEvent(0, 'a'),
@@ -89,8 +87,7 @@ test('computes the median and maximum latency of successful calls per bin', () =
 
 for (const id of ['E1', 'E3', 'F1', 'F2', 'F3']) {
   test(`${id}: availability matches the checker's metric throughout the run`, async () => {
-    const scenario = await loadScenario(id)
-    const run = Run.create(scenario, await loadProtocol(scenario.protocol))
+    const run = await loadLibraryRun(id)
     const { timeline } = run
     timeline.advanceTo(run.plan.endsAt)
     const runBins = getTimeBins(timeline, timeline.frontier, 100_000)

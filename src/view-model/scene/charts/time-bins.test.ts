@@ -1,10 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { loadScenario } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { Run } from '../../../runtime/run.ts'
 import { countCompletedCalls, countUndelivered, getTimeBins, type TimeBins } from './time-bins.ts'
 import { callEvent, deliverEvent, lossEvent, returnEvent, binEvents } from './testing/trace-events.ts'
+import { runLibraryScenario } from '../../narration/testing/sample-runs.ts'
 
 const binIndexes = (bins: TimeBins) => Array.from({ length: bins.lastBin + 1 }, (_, bin) => bin)
 
@@ -58,16 +56,9 @@ test('counts a call that is still open at the end of the run in the last bin', (
   expect(bins.openThrough(1, 200_000)).toBe(1)
 })
 
-async function runToEnd(id: string): Promise<Run> {
-  const scenario = await loadScenario(id)
-  const run = Run.create(scenario, await loadProtocol(scenario.protocol))
-  run.timeline.advanceTo(run.plan.endsAt)
-  return run
-}
-
 for (const id of ['E1', 'E3', 'F3']) {
   test(`${id}: counts every call and message exactly once at any bin width`, async () => {
-    const { timeline, plan } = await runToEnd(id)
+    const { timeline, plan } = await runLibraryScenario(id)
     const countKind = (kind: string) => timeline.trace.filter((event) => event.kind === kind).length
     const returnCount = timeline.trace.filter((event) => event.kind === 'return' && !event.late).length
     const callCount = timeline.trace.filter((event) => event.kind === 'call' && !event.operator).length
@@ -85,7 +76,7 @@ for (const id of ['E1', 'E3', 'F3']) {
 }
 
 test('gives the same counts incrementally, after a rewind, and in one pass', async () => {
-  const { timeline } = await runToEnd('E3')
+  const { timeline } = await runLibraryScenario('E3')
   const stateAt = (at: number) => {
     const { eventCount, total, completed, open } = getTimeBins(timeline, timeline.momentAt(at), 100_000)
     return { eventCount, total: { ...total }, ended: completed.length, open: [...open.keys()] }

@@ -1,21 +1,18 @@
-export interface ChartPoint {
-  readonly x: number
-  readonly y: number
-}
+import type { Point } from '../layout/geometry.ts'
 
 /** A rectangle whose `x` and `y` are its center. */
-export interface ChartBox extends ChartPoint {
+export interface ChartBox extends Point {
   readonly width: number
   readonly height: number
 }
 
-export const translatePoint = <P extends ChartPoint>(point: P, { x, y }: ChartPoint): P => ({
+export const translatePoint = <P extends Point>(point: P, { x, y }: Point): P => ({
   ...point,
   x: point.x + x,
   y: point.y + y,
 })
 
-export function toRoundedSvgPath(points: readonly ChartPoint[]): string {
+export function toRoundedSvgPath(points: readonly Point[]): string {
   const [first, ...rest] = points
   const last = rest.at(-1)
   if (!first || !last) return ''
@@ -29,4 +26,4 @@ export function toRoundedSvgPath(points: readonly ChartPoint[]): string {
   return `M${formatPoint(first)}${curves.join('')}`
 }
 
-const formatPoint = ({ x, y }: ChartPoint): string => `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`
+const formatPoint = ({ x, y }: Point): string => `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`

@@ -1,15 +1,13 @@
 import { expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadProtocol } from '../../../content/protocol-registry.ts'
+import { scenarioIds } from '../../../content/scenario-registry.ts'
 import { getTransitionPath } from '../../../core/engine/statechart/traversal.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import { Run } from '../../../runtime/run.ts'
 import { buildStatechartModel, formatTransitionTrigger, findChartTransition } from './statechart-model.ts'
 import { getRecentHandledEvents } from './handled-events.ts'
+import { loadLibraryRun } from '../../narration/testing/sample-runs.ts'
 
 async function runUntil(id: string, untilMs: number) {
-  const scenario = await loadScenario(id)
-  const run = Run.create(scenario, await loadProtocol(scenario.protocol))
+  const run = await loadLibraryRun(id)
   run.timeline.advanceTo(untilMs * 1000)
   const at = (ms: number, node: string) => {
     const role = run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.find(({ state }) => state.id === node)

@@ -8,8 +8,9 @@ import {
   type TransitionArrow,
 } from './transition-arrows.ts'
 import type { StatechartState, DrawableChart } from './statechart-model.ts'
-import { translatePoint, type ChartBox, type ChartPoint } from './geometry.ts'
+import { translatePoint, type ChartBox } from './geometry.ts'
 import { strings } from './strings.ts'
+import type { Point } from '../layout/geometry.ts'
 
 /** Statechart dimensions in pixels, for 14 px state names and 12 px labels. */
 export const statechartSizes = {
@@ -33,7 +34,7 @@ export interface PlacedState extends ChartBox {
 
 export interface PlacedArrow {
   readonly arrow: TransitionArrow
-  readonly points: readonly ChartPoint[]
+  readonly points: readonly Point[]
   /** Large enough for the label of any one of the arrow's transitions. */
   readonly label: ChartBox
 }
@@ -52,7 +53,7 @@ export interface StatechartLayout {
   readonly states: readonly PlacedState[]
   readonly arrows: readonly PlacedArrow[]
   /** The initial-state dot and its arrow, for the root and each compound state. */
-  readonly initialDots: readonly (PseudoState & { readonly points: readonly ChartPoint[] })[]
+  readonly initialDots: readonly (PseudoState & { readonly points: readonly Point[] })[]
   /** The "any state" boxes, for the root or a compound state. */
   readonly anyStates: readonly PseudoState[]
 }
@@ -171,7 +172,7 @@ function getLabelSize(arrow: TransitionArrow, maxChars: number): EdgeLabel {
   }
 }
 
-function mergeLayouts(outer: StatechartLayout, inner: StatechartLayout, corner: ChartPoint): StatechartLayout {
+function mergeLayouts(outer: StatechartLayout, inner: StatechartLayout, corner: Point): StatechartLayout {
   return {
     ...outer,
     states: [...outer.states, ...inner.states.map((state) => translatePoint(state, corner))],

@@ -3,7 +3,7 @@ import { NO_TOGGLE_FAULTS } from '../../../core/engine/interventions.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { MessageId, LossReason } from '../../../core/engine/trace.ts'
 import type { InFlightMessage, LinkView, NodeView, World } from '../../../core/engine/world.ts'
-import type { UndeliveredEvent } from '../undelivered.ts'
+import type { UndeliveredEvent } from '../undelivered-markers.ts'
 import type { LayoutNode } from '../layout/stage-columns.ts'
 
 // Builders for stub worlds in tests. A node's context holds its view, and a message is its own label.

@@ -15,8 +15,8 @@ import { createPlan, withScript, type Plan } from '../../../../core/engine/plan.
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { Simulation } from '../../../../core/engine/simulation.ts'
 import type { TraceEvent, TraceEventOf } from '../../../../core/engine/trace.ts'
-import { isWriteMissingAfterRecovery } from './write-recovery.ts'
 import { createInvariantReducers, type InvariantProgress } from './invariant-reducers.ts'
+import { groupBy } from '../../../../lib/lists.ts'
 
 interface StateRecord {
   readonly at: Micros
@@ -41,16 +41,6 @@ export interface OracleCall {
 }
 
 type CopyStatus = 'kept' | 'replaced' | 'onDeadDisk' | 'gone' | 'lost'
-
-function groupByKey<T, K>(items: readonly T[], keyOf: (item: T) => K): ReadonlyMap<K, readonly T[]> {
-  const groups = new Map<K, T[]>()
-  for (const item of items) {
-    const group = groups.get(keyOf(item))
-    if (group) group.push(item)
-    else groups.set(keyOf(item), [item])
-  }
-  return groups
-}
 
 /** Memoizes a one-argument function. The same times and states are queried many times. */
 function memoize<K, T>(find: (key: K) => T): (key: K) => T {
@@ -258,7 +248,7 @@ export class RunOracle {
       protocol.replica(node).map((copy) => ({ ...copy, isLive: node.up !== 'down' && copy.state !== 'undone' })),
     )
     const found = new Map<string, CopyStatus>()
-    const byOp = groupByKey(copies, ({ op }) => op)
+    const byOp = groupBy(copies, ({ op }) => op)
     for (const call of calls) {
       const semantics = this.semanticsOf(call.op)
       const isWrite = semantics !== undefined && semantics !== 'read' && semantics !== 'txn'
@@ -386,4 +376,16 @@ export class RunOracle {
       })
       .join('\n')
   }
+}
+
+/** Returns true if the write is gone after recovery, or is missing from one of several remaining clusters. */
+function isWriteMissingAfterRecovery(recovered: RunOracle, { id, key }: Op): boolean {
+  const { endsAt, protocol } = recovered.plan
+  const status = recovered.copyStatusesAt(endsAt).get(id)
+  if (status === 'gone' || status === 'replaced') return status === 'gone' && !recovered.isInFlight(id, endsAt)
+  const servers = recovered.replicasAt(endsAt).filter((node) => protocol.isReplica?.(node, key))
+  const clusters = new Set(servers.flatMap((node) => protocol.clusterOf?.(node) ?? []))
+  const hasWrite = (cluster: string) =>
+    servers.some((node) => protocol.clusterOf?.(node) === cluster && recovered.opsStoredOn(node).has(id))
+  return clusters.size > 1 && ![...clusters].every(hasWrite)
 }

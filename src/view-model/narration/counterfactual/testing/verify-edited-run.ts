@@ -13,6 +13,7 @@ import { verifyFinding } from './verify-finding.ts'
 import type { EditedRun, AppliedEdit } from './edited-runs.ts'
 import { RunOracle } from './run-oracle.ts'
 import { verifyFindingText, TOO_LONG_MESSAGE } from './verify-wording.ts'
+import { isJsonEqual } from '../comparators.ts'
 
 /** The narration generated at one time, and the problems found in it. */
 export interface NarrationSample {
@@ -20,8 +21,6 @@ export interface NarrationSample {
   readonly text: string
   readonly problems: readonly string[]
 }
-
-const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** Verifies the narration of each edit at each sample time against fresh replays of both runs. */
 export function verifyEditedRun({ run, edits, sampleTimes }: EditedRun): readonly NarrationSample[] {
@@ -33,7 +32,7 @@ export function verifyEditedRun({ run, edits, sampleTimes }: EditedRun): readonl
       const { intervention, isRemoved } = edit
       if (Math.round(intervention.atMs * 1000) > at) return []
       const userEdit = getUserEdits(plan).find((candidate) =>
-        getEditInterventions(candidate).some((part) => isEqual(part, intervention)),
+        getEditInterventions(candidate).some((part) => isJsonEqual(part, intervention)),
       )
       // Skip edits that were merged with another one, or undone or replaced by it.
       if (!userEdit) return []

@@ -1,0 +1,11 @@
+import { loadProtocol } from '../../../../content/protocol-registry.ts'
+import { loadScenario, scenarioIds } from '../../../../content/scenario-registry.ts'
+import { getScenarioCases } from './edited-runs.ts'
+
+/** The cases of each library scenario. */
+export const libraryCases = await Promise.all(
+  scenarioIds.map(async (id) => {
+    const scenario = await loadScenario(id)
+    return getScenarioCases(scenario, await loadProtocol(scenario.protocol))
+  }),
+)
