@@ -109,13 +109,13 @@ export function findLineForFailureStep(run: Run, { at, kind }: FailureStep): num
     const lines = new Set(getLineEvents(run).flatMap(({ line, event }) => (matches(event) ? line : [])))
     return lines.size === 1 ? [...lines][0] : undefined
   }
-  if (kind === 'fault' || kind === 'mending') return undefined
+  if (kind === 'fault' || kind === 'recovery') return undefined
   const isResponse = (event: TraceEvent) =>
     event.kind === 'send' && ['response', 'redirect'].includes(event.birth.type) && event.arrivesAt === at
   const isRequest = (event: TraceEvent) =>
     event.kind === 'deliver' && event.birth.type === 'request' && event.birth.sentAt === at
   if (kind === 'request') return findOnlyLine((event) => isRequest(event) || isResponse(event))
   const handled = findOnlyLine((event) => event.kind !== 'send' && event.at === at)
-  if (kind === 'leader' || kind === 'overtaken') return handled
+  if (kind === 'leader' || kind === 'reordered') return handled
   return findOnlyLine((event) => event.kind === 'note' && event.at === at) ?? findOnlyLine(isResponse) ?? handled
 }

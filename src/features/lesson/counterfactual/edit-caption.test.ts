@@ -111,7 +111,7 @@ test.each<[string, Partial<EditCaptionInput>, Partial<EditCaptionModel>]>([
 })
 
 test('a leader change is a visible effect, but a missing or empty finding is not', () => {
-  expect([undefined, finding('nothing'), finding('otherwise', 'leads')].map(editHasEffect)).toEqual([
+  expect([undefined, finding('nothing'), finding('otherwise', 'leaders')].map(editHasEffect)).toEqual([
     false,
     false,
     true,

@@ -106,7 +106,7 @@ function toOutcomeText({ effect, now }: Finding, state: ObservableState): Outcom
   // Omit takeovers and crashed servers, which are visible on the stage.
   const first = now.find(({ is }) => is !== 'takesOver')
   const claim = first?.is === 'writes' ? { ...first, on: [] } : first
-  const costClaim = now.find((other) => other.is === 'answers')
+  const costClaim = now.find((other) => other.is === 'successCount')
   if (!claim) return undefined
   const isOver = state.moment.at >= plan.endsAt
   return {
@@ -117,7 +117,7 @@ function toOutcomeText({ effect, now }: Finding, state: ObservableState): Outcom
 }
 
 function describeFewerSuccesses(
-  { client, count, fewer }: Extract<Claim, { is: 'answers' }>,
+  { client, count, fewer }: Extract<Claim, { is: 'successCount' }>,
   plan: Plan,
   isOver: boolean,
 ): string {

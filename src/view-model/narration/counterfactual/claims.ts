@@ -4,7 +4,7 @@ import type { WriteStatus } from '../../../lib/write-status.ts'
 /** A verifiable statement about one run up to one moment, used to compare the run with its counterfactual. */
 export type Claim =
   /** The value of the scenario's impact metric. */
-  | { readonly is: 'stake'; readonly count: number }
+  | { readonly is: 'impact'; readonly count: number }
   /**
    * Exactly these writes have the outcome `fate`. `whose` is set if the claim covers only one client's writes. For
    * out-of-reach writes, `on` lists the crashed servers that store them.
@@ -18,49 +18,49 @@ export type Claim =
     }
   /** Whether a guarantee holds so far. `holds` is null if the guarantee cannot be checked. */
   | {
-      readonly is: 'promise'
-      readonly promise: string
+      readonly is: 'guarantee'
+      readonly guaranteeId: string
       readonly title: string
       readonly holds: boolean | null
     }
   /** These nodes are leaders now, or were leaders in the interval `during`. */
   | {
-      readonly is: 'leads'
+      readonly is: 'leaders'
       readonly who: readonly NodeId[]
       readonly during?: readonly [from: Micros, to: Micros]
     }
   /** There is no leader because these candidates compete with each other. */
-  | { readonly is: 'rivals'; readonly who: readonly NodeId[] }
+  | { readonly is: 'competingCandidates'; readonly who: readonly NodeId[] }
   /** The node became leader only in this run. `beside` means that another node was leader too. */
   | { readonly is: 'takesOver'; readonly who: NodeId; readonly beside: boolean }
-  | { readonly is: 'answer'; readonly client: NodeId; readonly op: Op; readonly answer: ClaimedResponse }
+  | { readonly is: 'response'; readonly client: NodeId; readonly op: Op; readonly answer: ClaimedResponse }
   /**
    * The number of requests that succeeded in time, and how many `fewer` that is than in the other run. `isLate` means
    * that others succeeded too late. Without `client`, it covers all clients.
    */
   | {
-      readonly is: 'answers'
+      readonly is: 'successCount'
       readonly client?: NodeId
       readonly count: number
       readonly fewer: number
       readonly isLate?: true
     }
   /** The response took `laterBy` longer than in the other run (negative if it was faster). */
-  | { readonly is: 'takes'; readonly client: NodeId; readonly op: Op; readonly laterBy: Micros }
-  | { readonly is: 'holds'; readonly node: NodeId; readonly key: string; readonly values: readonly Value[] }
+  | { readonly is: 'latency'; readonly client: NodeId; readonly op: Op; readonly laterBy: Micros }
+  | { readonly is: 'storedValues'; readonly node: NodeId; readonly key: string; readonly values: readonly Value[] }
   /** The node stores `count` writes. */
-  | { readonly is: 'has'; readonly node: NodeId; readonly count: number }
-  | { readonly is: 'shows'; readonly node: NodeId; readonly label: string }
+  | { readonly is: 'writeCount'; readonly node: NodeId; readonly count: number }
+  | { readonly is: 'label'; readonly node: NodeId; readonly label: string }
   /** These acknowledged writes are stored on the running servers `on`. */
   | { readonly is: 'copies'; readonly writes: readonly ClientWrite[]; readonly on: readonly NodeId[] }
   /** The intervention did not apply (`reason` says why), or is still waiting for its target message. */
-  | { readonly is: 'unfit'; readonly reason?: string }
+  | { readonly is: 'notApplied'; readonly reason?: string }
   /** The edit had no effect because the system was already in the state that it would produce. */
   | { readonly is: 'already' }
   /** The clock change has no effect: this workload depends only on durations, not on the time of day. */
   | { readonly is: 'noClock' }
   /** The next message of the same type arrived `after` later than the dropped one was due. */
-  | { readonly is: 'heardAgain'; readonly from: NodeId; readonly to: NodeId; readonly after: Micros }
+  | { readonly is: 'resent'; readonly from: NodeId; readonly to: NodeId; readonly after: Micros }
   /** Every node has had the same states as in the other run. */
   | { readonly is: 'unchanged'; readonly because?: NoEffectReason }
   /** Only the nodes that the edit targeted experienced anything different from the other run. */
@@ -68,7 +68,7 @@ export type Claim =
   /** Other nodes were affected, but none of the differences above resulted. */
   | { readonly is: 'unharmed' }
 
-export type ClientWrite = Pick<Extract<Claim, { is: 'answer' }>, 'client' | 'op'>
+export type ClientWrite = Pick<Extract<Claim, { is: 'response' }>, 'client' | 'op'>
 
 /** A write's outcome. `replaced`: overwritten; `waits`: no OK yet; `unacknowledged`: no OK in time. */
 export type WriteOutcome = WriteStatus | 'replaced' | 'waits' | 'unacknowledged'

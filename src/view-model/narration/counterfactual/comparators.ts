@@ -26,8 +26,8 @@ export const createComparator =
 
 /** Returns the amount of harm that a claim describes, or `undefined` if the claim is neither good nor bad. */
 export function getClaimHarm(claim: Claim, { scenario: { stakes } }: Plan): number | undefined {
-  if (claim.is === 'stake') return stakes && getHarm(claim.count, stakes)
-  if (claim.is === 'promise') return claim.holds === null ? undefined : Number(!claim.holds)
+  if (claim.is === 'impact') return stakes && getHarm(claim.count, stakes)
+  if (claim.is === 'guarantee') return claim.holds === null ? undefined : Number(!claim.holds)
   return claim.is === 'writes' ? getClaimAmount(claim) : undefined
 }
 
@@ -40,7 +40,7 @@ function classifyEffect(inRun: number | undefined, inOther: number | undefined):
 /** Returns the quantity in a claim (copies, impact, or lost or unreachable writes), or 0 if it has none. */
 export function getClaimAmount(claim: Claim): number {
   if (claim.is === 'copies') return claim.on.length
-  if (claim.is === 'stake') return claim.count
+  if (claim.is === 'impact') return claim.count
   const isGone = claim.is === 'writes' && (claim.fate === 'lost' || claim.fate === 'outOfReach')
   return isGone ? claim.writes.length : 0
 }
@@ -61,7 +61,7 @@ function hasSameSubject(a: Claim, b: Claim): boolean {
 }
 
 export const getImpactClaim = ({ impact: count }: ObservableState): Claim | undefined =>
-  count === null ? undefined : { is: 'stake', count }
+  count === null ? undefined : { is: 'impact', count }
 
 /** Compares the impact metric by its wording, because one phrase can cover several values. */
 export const compareImpact = createComparator((run, without) => {
@@ -73,7 +73,7 @@ export const compareImpact = createComparator((run, without) => {
 
 export function getGuaranteeClaim({ run, moment }: ObservableState, id: string): Claim | undefined {
   const verdict = verdictsAt(run, moment).find(({ check }) => check === id)
-  return verdict && { is: 'promise', promise: id, title: verdict.title, holds: verdict.holds }
+  return verdict && { is: 'guarantee', guaranteeId: id, title: verdict.title, holds: verdict.holds }
 }
 
 /** Returns the ids of the protocol invariants that have been violated so far. */

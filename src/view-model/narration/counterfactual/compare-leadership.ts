@@ -21,7 +21,7 @@ function getLeaders({ run, moment }: RunAtMoment): readonly NodeId[] {
     )
 }
 
-export const getLeaderClaim = (state: RunAtMoment): Claim => ({ is: 'leads', who: getLeaders(state) })
+export const getLeaderClaim = (state: RunAtMoment): Claim => ({ is: 'leaders', who: getLeaders(state) })
 
 /** Finds a different leader in the two runs, ignoring small timing differences. May simulate past the end. */
 export const compareLeaders = createComparator((run, without) => {
@@ -58,7 +58,7 @@ const findPeakLeadership = ({ leaderships, editAt }: ObservableState): Leadershi
     .reduce<LeadershipInterval | undefined>((a, b) => (a && a.leaders.length > b.leaders.length ? a : b), undefined)
 
 const toLeaderClaim = ({ leaders, from, to }: LeadershipInterval): Claim => ({
-  is: 'leads',
+  is: 'leaders',
   who: leaders,
   ...(to !== Infinity && { during: [from, to] as const }),
 })
@@ -84,7 +84,7 @@ export const findLeaderlessInBoth: RunComparator = (run, without) => {
     views.some(({ epoch }) => epoch !== undefined) && (run.leaderships.length > 1 || candidates.length > 0)
   const hasLeader = run.leaderships.length === 0 || [run, without].some((state) => getLeaders(state).length > 0)
   if (!hasElections || hasLeader) return undefined
-  const nobody: Claim = { is: 'leads', who: [] }
-  const reason: readonly Claim[] = candidates.length > 1 ? [{ is: 'rivals', who: candidates }] : []
+  const nobody: Claim = { is: 'leaders', who: [] }
+  const reason: readonly Claim[] = candidates.length > 1 ? [{ is: 'competingCandidates', who: candidates }] : []
   return { effect: 'nothing', now: [nobody, ...reason], without: [nobody] }
 }

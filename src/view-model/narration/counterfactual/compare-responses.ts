@@ -17,7 +17,7 @@ function getResponse({ outcome, value, late }: OperationRecord): ClaimedResponse
 
 export function getResponseClaim({ world }: ObservableState, id: string): Claim | undefined {
   const record = world.operations.find(({ op }) => op.id === id)
-  return record && { is: 'answer', client: record.client, op: record.op, answer: getResponse(record) }
+  return record && { is: 'response', client: record.client, op: record.op, answer: getResponse(record) }
 }
 
 const isMissing = ({ outcome }: ClaimedResponse): boolean => outcome === 'open' || outcome === 'none'
@@ -79,11 +79,11 @@ export const compareLatencies: RunComparator = (run, without) => {
   const id = findMatchingOpId(run, without, (inRun, inOther) => Math.abs(laterBy(inRun, inOther)) >= msToMicros(pace))
   const [inRun, inOther] = [run, without].map(({ world }) => world.operations.find(({ op }) => op.id === id))
   return inRun && inOther
-    ? toComparativeFinding([{ is: 'takes', client: inRun.client, op: inRun.op, laterBy: laterBy(inRun, inOther) }])
+    ? toComparativeFinding([{ is: 'latency', client: inRun.client, op: inRun.op, laterBy: laterBy(inRun, inOther) }])
     : undefined
 }
 
-type SuccessCountClaim = Extract<Claim, { is: 'answers' }>
+type SuccessCountClaim = Extract<Claim, { is: 'successCount' }>
 
 /** Returns a claim about the client with fewer successes, or about the total if several have fewer. */
 export function getFewerSuccessClaims(run: ObservableState, without: ObservableState): readonly SuccessCountClaim[] {
@@ -102,7 +102,7 @@ export function getFewerSuccessClaims(run: ObservableState, without: ObservableS
   const counts = coversAll
     ? { count, fewer: others - count }
     : { client: worst, count: inRun.get(worst) ?? 0, fewer: shortfall(worst) }
-  return [{ is: 'answers', ...counts, ...(isLate && { isLate }) }]
+  return [{ is: 'successCount', ...counts, ...(isLate && { isLate }) }]
 }
 
 function countSuccessesByClient({ world }: ObservableState): ReadonlyMap<NodeId, number> {

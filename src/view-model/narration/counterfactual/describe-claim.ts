@@ -37,11 +37,11 @@ export function describeClaim(claim: Claim, context: PhrasingContext): string {
   const { plan, isOver, preceding = [] } = context
   const name = (id: string) => getNodeNameInSentence(plan, id)
   switch (claim.is) {
-    case 'stake':
+    case 'impact':
       return describeImpact(plan.scenario.stakes?.now, claim.count)
     case 'writes':
       return describeWritesClaim(claim, context)
-    case 'promise': {
+    case 'guarantee': {
       // Omit the guarantee's title if it follows another claim or is long.
       const promise = wasJustMentioned(claim, preceding)
         ? strings.they({ count: 1 })
@@ -51,14 +51,14 @@ export function describeClaim(claim: Claim, context: PhrasingContext): string {
       if (claim.holds === null) return strings.unchecked({ promise })
       return claim.holds ? strings.stillHolds({ promise }) : strings.broken({ promise })
     }
-    case 'leads':
+    case 'leaders':
       return describeLeaders(claim, context)
     case 'takesOver': {
       const [who, { leaderTitle: title }] = [name(claim.who), plan.protocol]
       if (!claim.beside) return strings.takesOver({ who })
       return title ? strings.alsoGotLeaderTitle({ who, office: title }) : strings.leadsToo({ who })
     }
-    case 'answers': {
+    case 'successCount': {
       const { client, count, fewer, isLate } = claim
       const isNone = count === 0 && !isLate
       const values = { count: fewer, number: spellCount(fewer) }
@@ -66,21 +66,21 @@ export function describeClaim(claim: Claim, context: PhrasingContext): string {
       const who = name(client)
       return isNone ? strings.noOks({ who }) : strings.fewerServed({ who, ...values })
     }
-    case 'answer':
+    case 'response':
       return describeResponseClaim(claim, context)
-    case 'takes': {
+    case 'latency': {
       const time = formatDuration(claim.laterBy, plan.protocol)
       const values = { request: describeClientRequest(claim.client, claim.op, plan), time }
       return claim.laterBy > 0 ? strings.takesLonger(values) : strings.takesLess(values)
     }
-    case 'holds':
+    case 'storedValues':
       return strings.holds({ node: name(claim.node), what: describeStoredValues(claim.key, claim.values, plan) })
-    case 'has': {
+    case 'writeCount': {
       const { count } = claim
       const number = count === 0 ? strings.no() : spellCount(count)
       return strings.has({ node: name(claim.node), count, number })
     }
-    case 'shows': {
+    case 'label': {
       const [node, label] = [name(claim.node), translate(claim.label)]
       // Matches labels such as `3 tasks` and `has 100`.
       const isCount = /^(has .*|(no|\d+) [a-z].*)$/.test(claim.label)
@@ -101,11 +101,11 @@ export function describeClaim(claim: Claim, context: PhrasingContext): string {
         servers: strings.running({ count: on.length, number: spellCount(on.length) }),
       })
     }
-    case 'heardAgain': {
+    case 'resent': {
       const time = formatDuration(claim.after, plan.protocol)
       return strings.heardAgain({ from: name(claim.from), to: name(claim.to), time })
     }
-    case 'unfit':
+    case 'notApplied':
       return claim.reason === undefined
         ? strings.notSent()
         : strings.unfit({ reason: toPastTense(translate(humanizeText(claim.reason, plan))) })
@@ -125,7 +125,7 @@ export function describeClaim(claim: Claim, context: PhrasingContext): string {
     case 'noClock':
       return strings[claim.is]()
     // `describeFinding` appends this claim to the previous one as its reason.
-    case 'rivals':
+    case 'competingCandidates':
       return ''
   }
 }
@@ -157,12 +157,12 @@ function wasJustMentioned(claim: Claim, preceding: readonly Claim[]): boolean {
 }
 
 function getSubjectKey(claim: Claim): string | undefined {
-  if ('promise' in claim) return claim.promise
+  if ('guaranteeId' in claim) return claim.guaranteeId
   if ('writes' in claim) return claim.writes.map(({ op }) => op.id).join() || undefined
   return 'op' in claim ? claim.op.id : undefined
 }
 
-function describeLeaders({ who, during }: ClaimOf<'leads'>, { plan, others = [] }: PhrasingContext): string {
+function describeLeaders({ who, during }: ClaimOf<'leaders'>, { plan, others = [] }: PhrasingContext): string {
   const title = plan.protocol.leaderTitle ?? ''
   const [count, names] = [who.length || 1, who.length === 0 ? strings.nobody() : formatNodeNames(who, plan)]
   const values = { count, who: names, office: title }
@@ -181,7 +181,7 @@ function describeLeaders({ who, during }: ClaimOf<'leads'>, { plan, others = [] 
   }
   // If the other run has additional leaders, the difference is that this node is the only one.
   const isAlone = others.some(
-    (other) => other.is === 'leads' && other.who.length > 1 && who.some((id) => other.who.includes(id)),
+    (other) => other.is === 'leaders' && other.who.length > 1 && who.some((id) => other.who.includes(id)),
   )
   const alone = isAlone ? strings.only({ text }) : text
   return during ? strings.atThatTime({ text: alone }) : alone
@@ -217,7 +217,7 @@ function describeWriteOutcome({ fate, writes }: ClaimOf<'writes'>, what: string)
   return strings[fate]({ what, count: writes.length || 1 })
 }
 
-function describeResponseClaim(claim: ClaimOf<'answer'>, { plan, preceding = [] }: PhrasingContext): string {
+function describeResponseClaim(claim: ClaimOf<'response'>, { plan, preceding = [] }: PhrasingContext): string {
   const { client, op, answer } = claim
   const opKind = createOpKindLookup(plan.protocol)({ op })
   if (answer.outcome === 'ok' && opKind === 'read') {

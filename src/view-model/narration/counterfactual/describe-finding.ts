@@ -33,7 +33,7 @@ export function describeFinding(finding: Finding, plan: Plan, isOver: boolean): 
   }
   const describe = (claims: readonly Claim[]): string =>
     claims.reduce((first, claim, i) => {
-      if (claim.is === 'rivals')
+      if (claim.is === 'competingCandidates')
         return strings.competingCandidates({ text: first, who: formatNodeNames(claim.who, plan) })
       const next =
         describePair(claim) ?? describeClaim(claim, { plan, isOver, preceding: claims.slice(0, i), others: without })

@@ -46,11 +46,13 @@ test('compares an edited partition with the one that it replaced', async () => {
 })
 
 test('withoutSpoilers does not attribute claims that hold in both runs to the edit', () => {
-  const drones = { is: 'stake', count: 6 } as const
+  const drones = { is: 'impact', count: 6 } as const
   const unattributed = { effect: 'nothing', now: [drones], without: [] }
   expect(withoutSpoilers({ effect: 'nothing', now: [drones], without: [drones] })).toEqual(unattributed)
-  expect(withoutSpoilers({ effect: 'more', now: [drones], without: [{ is: 'stake', count: 5 }] })).toEqual(unattributed)
-  const leads = { is: 'leads', who: ['n2'] } as const
+  expect(withoutSpoilers({ effect: 'more', now: [drones], without: [{ is: 'impact', count: 5 }] })).toEqual(
+    unattributed,
+  )
+  const leads = { is: 'leaders', who: ['n2'] } as const
   expect(withoutSpoilers({ effect: 'otherwise', now: [leads, drones], without: [drones] })?.now).toEqual([leads])
 })
 

@@ -14,8 +14,8 @@ export function getNoOpClaim({ world, run }: ObservableState, edit: UserEdit): C
   const states = getEditInterventions(edit).map((intervention) => world.script[run.plan.script.indexOf(intervention)])
   const [state] = states
   if (state?.state === 'unfit' && states.every((other) => other?.state === 'unfit'))
-    return { is: 'unfit', reason: state.reason }
-  if (state?.state === 'armed') return { is: 'unfit' }
+    return { is: 'notApplied', reason: state.reason }
+  if (state?.state === 'armed') return { is: 'notApplied' }
   if (
     getInterventionTraits(edit.intervention.do).setsState &&
     getEditInterventions(edit).every((intervention) => wasAlreadyInEffect(run, intervention))
@@ -120,7 +120,7 @@ export function findNextDeliveryClaim(state: ObservableState, { intervention }: 
       event.birth.sentAt > sentAt,
   )
   const after = (next?.at ?? 0) - sent.arrivesAt
-  return after > 0 ? { is: 'heardAgain', from, to, after } : undefined
+  return after > 0 ? { is: 'resent', from, to, after } : undefined
 }
 
 /** Whether the time of day matters in this run: an operation reads it, or the scenario shows logs. */

@@ -52,8 +52,8 @@ export function getStoredDataClaim(
   const now = findNode(state, node)?.state
   const stored = now && getValuesByKey(state.run.plan.protocol, now)
   if (!stored) return undefined
-  if (key === undefined) return { is: 'has', node, count: [...stored.values()].flat().length }
-  return { is: 'holds', node, key, values: stored.get(key) ?? [] }
+  if (key === undefined) return { is: 'writeCount', node, count: [...stored.values()].flat().length }
+  return { is: 'storedValues', node, key, values: stored.get(key) ?? [] }
 }
 
 /** Groups a replica's values by key, ignoring log indexes: `x[3]` counts as `x`, and `[3]` as `''`. */
@@ -79,7 +79,7 @@ export const compareNodeLabels = createComparator(
     }),
   (state, node): Claim | undefined => {
     const now = findNode(state, node)?.state
-    return now && { is: 'shows', node, label: getNodeView(state.run.plan.protocol, now).label }
+    return now && { is: 'label', node, label: getNodeView(state.run.plan.protocol, now).label }
   },
 )
 

@@ -17,14 +17,14 @@ test('A1: a leader claim becomes false when that leader crashes', async () => {
     { atMs: 3850, do: 'restart', node: 'hq' },
   )
   const finding = findLastEditEffect(run, at(5050))
-  expect(finding?.now).toEqual([{ is: 'leads', who: ['hq'] }])
+  expect(finding?.now).toEqual([{ is: 'leaders', who: ['hq'] }])
   expect([5090, 5100].map((ms) => finding && isFindingStillTrue(finding, run, at(ms)))).toEqual([true, false])
 })
 
 test('C1: a claim that a guarantee holds becomes false when it is violated', async () => {
   const { run, at } = await runWithEdits('C1', { atMs: 6990, do: 'crash', node: 'spare' })
   const finding = findLastEditEffect(run, at(20_700))
-  expect(finding?.now[0]).toMatchObject({ is: 'promise', holds: true })
+  expect(finding?.now[0]).toMatchObject({ is: 'guarantee', holds: true })
   expect([20_760, 20_780].map((ms) => finding && isFindingStillTrue(finding, run, at(ms)))).toEqual([true, false])
 })
 
@@ -54,7 +54,7 @@ test('E3: returns the same finding after seeking back to an earlier moment', asy
 test('H4: a count becomes stale as more requests are rejected, and can be refreshed', async () => {
   const { run, at } = await runWithEdits('H4', { atMs: 1050, do: 'crash', node: 'n2' })
   const finding = findLastEditEffect(run, at(1300))
-  expect(finding?.now).toEqual([{ is: 'stake', count: 4 }])
+  expect(finding?.now).toEqual([{ is: 'impact', count: 4 }])
   expect([1310, 1530].map((ms) => finding && isFindingStillTrue(finding, run, at(ms)))).toEqual([true, false])
-  expect(finding && refreshFindingCounts(finding, run, at(1530)).now).toEqual([{ is: 'stake', count: 8 }])
+  expect(finding && refreshFindingCounts(finding, run, at(1530)).now).toEqual([{ is: 'impact', count: 8 }])
 })

@@ -37,7 +37,7 @@ export function refreshFindingCounts(finding: Finding, run: Run, moment: Moment)
 /** Recomputes a claim for a later state. Returns `undefined` if its subject no longer exists. */
 function recomputeClaim(claim: Claim, state: ObservableState): Claim | undefined {
   switch (claim.is) {
-    case 'stake':
+    case 'impact':
       return getImpactClaim(state)
     case 'writes': {
       const [only, ...more] = claim.writes
@@ -47,13 +47,13 @@ function recomputeClaim(claim: Claim, state: ObservableState): Claim | undefined
         return { ...getSingleWriteClaim(state, only.op.id), ...on } as Claim
       return claim.fate === 'lost' ? getWritesClaim('lost', state, claim.whose) : claim
     }
-    case 'promise':
-      return getGuaranteeClaim(state, claim.promise)
-    case 'leads':
+    case 'guarantee':
+      return getGuaranteeClaim(state, claim.guaranteeId)
+    case 'leaders':
       return claim.during ? claim : getLeaderClaim(state)
-    case 'answer':
+    case 'response':
       return getResponseClaim(state, claim.op.id)
-    case 'holds':
+    case 'storedValues':
       return getStoredDataClaim(state, claim)
     case 'copies': {
       const on = claim.writes.map(({ op }) => state.writeStatuses.get(op.id)?.liveOn ?? [])

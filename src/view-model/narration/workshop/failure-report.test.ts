@@ -51,7 +51,7 @@ test('reports no reordering if FIFO delivery would only delay the failure', asyn
   const protocol = await loadProtocolFor(toProgramFields(counter('0')))
   const graded = runTestCases(getChallenge('visitors'), protocol, 2, ['oldNews'])
   const later = () => graded.violation && { ...graded.violation, at: Infinity }
-  expect(buildFailureReport(protocol, graded, later)?.steps.map(({ kind }) => kind)).not.toContain('overtaken')
+  expect(buildFailureReport(protocol, graded, later)?.steps.map(({ kind }) => kind)).not.toContain('reordered')
 })
 
 test('describes an empty response as OK for a write and as "nothing" for a read', async () => {

@@ -42,7 +42,7 @@ export interface FailureStep {
   readonly time: string
   readonly what: string
   /** The step's type. `request` includes responses, and `broken` is the violation itself. */
-  readonly kind: 'request' | 'fault' | 'mending' | 'leader' | 'overtaken' | 'broken'
+  readonly kind: 'request' | 'fault' | 'recovery' | 'leader' | 'reordered' | 'broken'
 }
 type UntimedStep = Omit<FailureStep, 'time'>
 
@@ -87,7 +87,7 @@ export function buildFailureReport(
   const reordered = (rerun ? findCausalReorderings(violation, timeline, rerun) : []).map(
     ({ at, birth: { from, to, type } }): UntimedStep => {
       const what = strings.reordered({ server: getNodeName(plan, to), sender: getNodeName(plan, from), type })
-      return { at, kind: 'overtaken', what }
+      return { at, kind: 'reordered', what }
     },
   )
   const steps: readonly UntimedStep[] = [
@@ -112,7 +112,7 @@ const getScriptSteps = (plan: Plan): readonly UntimedStep[] =>
     .map((intervention) => ({
       at: msToMicros(intervention.atMs),
       what: describeIntervention(intervention, plan),
-      kind: startsFault(intervention) || intervention.do === 'remove' ? 'fault' : 'mending',
+      kind: startsFault(intervention) || intervention.do === 'remove' ? 'fault' : 'recovery',
     }))
 
 function getRequestSteps(

@@ -31,7 +31,7 @@ const request = (client: string, atMs: number, op: object): Intervention =>
 
 /** Regression cases by golden-file heading: scenario, user edits, and sample times in seconds. */
 export const narrationRegressionCases: Readonly<
-  Record<string, readonly (readonly [story: string, acts: readonly Intervention[], ...at: number[]])[]>
+  Record<string, readonly (readonly [scenario: string, edits: readonly Intervention[], ...at: number[]])[]>
 > = {
   'Clocks that only count seconds may show any time, but logs are dated by them': [
     ['E11', [skew('n1', 500)], 20],

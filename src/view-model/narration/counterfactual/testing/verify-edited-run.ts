@@ -60,7 +60,7 @@ export function verifyEditedRun({ run, edits, sampleTimes }: EditedRun): readonl
             ...findVerdictMismatches(finding, run, script, at),
             // Earlier edits are shown in a panel, where the length limit does not apply.
             ...verifyFindingText(sentences, finding, plan).filter((error) => isLast || error !== TOO_LONG_MESSAGE),
-            ...(wasSkipped && finding.now[0]?.is !== 'unfit'
+            ...(wasSkipped && finding.now[0]?.is !== 'notApplied'
               ? ['the edit did not apply, but the text does not say so']
               : []),
           ],
@@ -72,7 +72,7 @@ export function verifyEditedRun({ run, edits, sampleTimes }: EditedRun): readonl
 
 /** Claims that mean the edit had no effect. */
 const NO_EFFECT_CLAIMS: ReadonlySet<Claim['is']> = new Set([
-  'unfit',
+  'notApplied',
   'already',
   'noClock',
   'unchanged',
@@ -95,8 +95,8 @@ function findVerdictMismatches(
   }) as [CheckResults, CheckResults]
   const findMismatches = (claims: readonly Claim[], checks: CheckResults) =>
     claims.flatMap((claim) =>
-      claim.is === 'promise' && checks.get(claim.promise) !== claim.holds
-        ? [`the checker disagrees about ${claim.promise}`]
+      claim.is === 'guarantee' && checks.get(claim.guaranteeId) !== claim.holds
+        ? [`the checker disagrees about ${claim.guaranteeId}`]
         : [],
     )
   const differing = [...results].filter(([check, holds]) => (holds === false) !== (otherResults.get(check) === false))

@@ -21,23 +21,23 @@ const write: ClientWrite = { client: 'c1', op }
 
 /** One false claim of each kind. S2 crashes before it can take over, so none of Ana's writes is lost. */
 const falseClaims: { readonly [Kind in Claim['is']]: Extract<Claim, { is: Kind }> } = {
-  stake: { is: 'stake', count: 1 },
+  impact: { is: 'impact', count: 1 },
   writes: { is: 'writes', fate: 'lost', writes: [write] },
-  promise: { is: 'promise', promise: 'one-primary-per-epoch', title: '', holds: false },
-  leads: { is: 'leads', who: ['n2'] },
-  rivals: { is: 'rivals', who: ['n1', 'n2'] },
+  guarantee: { is: 'guarantee', guaranteeId: 'one-primary-per-epoch', title: '', holds: false },
+  leaders: { is: 'leaders', who: ['n2'] },
+  competingCandidates: { is: 'competingCandidates', who: ['n1', 'n2'] },
   takesOver: { is: 'takesOver', who: 'n2', beside: false },
-  answer: { is: 'answer', client: 'c1', op, answer: { outcome: 'ok' } },
-  answers: { is: 'answers', client: 'c1', count: 3, fewer: 1 },
-  takes: { is: 'takes', client: 'c1', op, laterBy: 1 },
-  holds: { is: 'holds', node: 'n1', key: 'x', values: [1] },
-  has: { is: 'has', node: 'n1', count: 3 },
-  shows: { is: 'shows', node: 'n1', label: 'nothing' },
+  response: { is: 'response', client: 'c1', op, answer: { outcome: 'ok' } },
+  successCount: { is: 'successCount', client: 'c1', count: 3, fewer: 1 },
+  latency: { is: 'latency', client: 'c1', op, laterBy: 1 },
+  storedValues: { is: 'storedValues', node: 'n1', key: 'x', values: [1] },
+  writeCount: { is: 'writeCount', node: 'n1', count: 3 },
+  label: { is: 'label', node: 'n1', label: 'nothing' },
   copies: { is: 'copies', writes: [write], on: ['n1', 'n2'] },
-  unfit: { is: 'unfit', reason: 'n2 is down already' },
+  notApplied: { is: 'notApplied', reason: 'n2 is down already' },
   already: { is: 'already' },
   noClock: { is: 'noClock' },
-  heardAgain: { is: 'heardAgain', from: 'n1', to: 'n2', after: 1000 },
+  resent: { is: 'resent', from: 'n1', to: 'n2', after: 1000 },
   unchanged: { is: 'unchanged' },
   unnoticed: { is: 'unnoticed' },
   unharmed: { is: 'unharmed' },
@@ -54,17 +54,17 @@ test.each(Object.values(falseClaims).map((claim) => [JSON.stringify(claim), clai
 test('rejects false claims about several writes and about a period of leadership', () => {
   const many = [write, { ...write, op: { ...op, id: 'c1@7100' } }]
   expect(verify([{ is: 'writes', fate: 'outOfReach', writes: many, whose: 'c1' }])).not.toEqual([])
-  expect(verify([{ is: 'leads', who: ['n1', 'n2'], during: [6_000_000, 7_000_000] }])).not.toEqual([])
+  expect(verify([{ is: 'leaders', who: ['n1', 'n2'], during: [6_000_000, 7_000_000] }])).not.toEqual([])
 })
 
 test('rejects a claim that is attributed to the edit but also true without it', () => {
-  const now = [{ is: 'leads', who: ['n1'] }] as const
+  const now = [{ is: 'leaders', who: ['n1'] }] as const
   expect(verify(now, now, 5_500_000)).toEqual([])
-  const without = [{ is: 'leads', who: ['n1', 'n2'] }] as const
+  const without = [{ is: 'leaders', who: ['n1', 'n2'] }] as const
   // Accepted because it is phrased as `only S1`.
   expect(verify(now, without, 5_700_000)).toEqual([])
   const ackedWrite = authored.callsAt(5_500_000).find((call) => call.outcome === 'ok')
   if (!ackedWrite) throw new Error('expected an acknowledged write')
-  const claim: Claim = { is: 'answer', client: ackedWrite.client, op: ackedWrite.op, answer: { outcome: 'ok' } }
+  const claim: Claim = { is: 'response', client: ackedWrite.client, op: ackedWrite.op, answer: { outcome: 'ok' } }
   expect(verify([claim], now, 5_500_000).join()).toContain('is also true without the edit')
 })

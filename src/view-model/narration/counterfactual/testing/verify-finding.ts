@@ -37,22 +37,22 @@ export function verifyFinding(
   const misattributed = now.filter((claim) => {
     const isUnattributed =
       without.length === 0 || effect === 'nothing' || findMatchingClaim(claim, without) !== undefined
-    if (isUnattributed || ['stake', 'promise'].includes(claim.is)) return false
+    if (isUnattributed || ['impact', 'guarantee'].includes(claim.is)) return false
     // "Only X leads" is a valid difference even if X leads in both runs.
-    return (claim.is !== 'leads' || !isSoleLeaderClaim(claim, without)) && verifyClaim(claim, other) === true
+    return (claim.is !== 'leaders' || !isSoleLeaderClaim(claim, without)) && verifyClaim(claim, other) === true
   })
   // A claim about both runs ("all the same") must have become true after the edit.
   const wasTrueBefore = (claim: Claim) => verifyClaim(claim, { ...context, at: getEditTime(edit) - 1 }) === true
   const stale = now.filter(
     (claim) =>
       effect === 'nothing' &&
-      (claim.is === 'writes' || (claim.is === 'stake' && !wasTrueBefore({ ...claim, count: 0 }))) &&
+      (claim.is === 'writes' || (claim.is === 'impact' && !wasTrueBefore({ ...claim, count: 0 }))) &&
       wasTrueBefore(claim),
   )
   const lost = actual.lostAt(at)
   const isHidden = effect === 'rescue' && lost.length > 0 && !hasClaim('writes', 'takesOver')
   const claimsNoEffect = hasClaim('unchanged', 'unharmed') || (hasClaim('unnoticed') && at >= actual.plan.endsAt)
-  const claimsNoOp = hasClaim('already', 'unfit')
+  const claimsNoOp = hasClaim('already', 'notApplied')
   return [
     ...verifyAll(now, context),
     ...verifyAll(without, other),
@@ -64,8 +64,8 @@ export function verifyFinding(
   ]
 }
 
-const isSoleLeaderClaim = ({ who }: Extract<Claim, { is: 'leads' }>, others: readonly Claim[]): boolean =>
-  others.some((claim) => claim.is === 'leads' && claim.who.length > who.length)
+const isSoleLeaderClaim = ({ who }: Extract<Claim, { is: 'leaders' }>, others: readonly Claim[]): boolean =>
+  others.some((claim) => claim.is === 'leaders' && claim.who.length > who.length)
 
 /** Returns a message for each write that has a different number of copies in the two runs. */
 const findCopyCountDifferences = (a: RunOracle, b: RunOracle, at: Micros): readonly string[] =>
@@ -107,23 +107,23 @@ function verifyClaim(claim: Claim, context: ClaimContext): unknown {
         run.serializeNodeEvents(id, getEditTime(edit), at) !== other.serializeNodeEvents(id, getEditTime(edit), at),
     )
   switch (claim.is) {
-    case 'stake':
+    case 'impact':
       return verifyImpactClaim(run, at, claim.count)
     case 'writes':
       return verifyWritesClaim(claim, run, at)
-    case 'promise':
+    case 'guarantee':
       // Only protocol invariants are verified here; other guarantees are compared with the checkers.
-      if (!run.isProtocolInvariant(claim.promise)) return true
-      if (claim.holds === null) return !run.isViolatedAt(claim.promise, at) || 'it is broken'
-      return run.isViolatedAt(claim.promise, at) !== claim.holds || 'the oracle disagrees'
-    case 'leads': {
+      if (!run.isProtocolInvariant(claim.guaranteeId)) return true
+      if (claim.holds === null) return !run.isViolatedAt(claim.guaranteeId, at) || 'it is broken'
+      return run.isViolatedAt(claim.guaranteeId, at) !== claim.holds || 'the oracle disagrees'
+    case 'leaders': {
       const [from, to] = claim.during ?? []
       if (from === undefined) return isJsonEqual(run.effectiveLeadersAt(at), claim.who) || run.effectiveLeadersAt(at)
       const after = run.leaderChanges.find((change) => change.at > from && change.at <= at)?.at
       const isWhole = claim.who.length < 2 || after === to
       return (isJsonEqual(run.leadersAt(from), claim.who) && isWhole) || { led: run.leadersAt(from), after }
     }
-    case 'rivals':
+    case 'competingCandidates':
       return claim.who.every((id) => run.hasRoleAt('candidate', id, at)) || 'they are not all candidates'
     case 'takesOver': {
       const first = run.leaderChanges.find(({ leaders }) => leaders.includes(claim.who))
@@ -131,11 +131,11 @@ function verifyClaim(claim: Claim, context: ClaimContext): unknown {
       const isBeside = first !== undefined && first.leaders.length > 1 === claim.beside
       return (isBeside && first.at <= at && !ledInOther) || { first, ledInOther }
     }
-    case 'answer': {
+    case 'response': {
       const { at: _, ...response } = getResponse(run, claim.op.id) ?? {}
       return isJsonEqual(response, claim.answer) || response
     }
-    case 'answers': {
+    case 'successCount': {
       const [inRun, inOther] = [run, other].map((oracle) =>
         oracle.callsAt(at).filter(({ client }) => client === (claim.client ?? client)),
       )
@@ -146,17 +146,17 @@ function verifyClaim(claim: Claim, context: ClaimContext): unknown {
       const isTrue = count === claim.count && otherCount - count === claim.fewer && otherCount > count
       return (isTrue && isLate === (claim.isLate === true)) || { count, otherCount, isLate }
     }
-    case 'takes': {
+    case 'latency': {
       const [inRun = 0, inOther = 0] = [run, other].map((oracle) => getResponse(oracle, claim.op.id)?.at)
       return inRun - inOther === claim.laterBy || { inRun, inOther }
     }
-    case 'holds': {
+    case 'storedValues': {
       const values = getStoredValues(run, claim.node, at).flatMap(([key, value]) => (key === claim.key ? [value] : []))
       return isJsonEqual(values, claim.values) || values
     }
-    case 'has':
+    case 'writeCount':
       return getStoredValues(run, claim.node, at).length === claim.count || getStoredValues(run, claim.node, at).length
-    case 'shows': {
+    case 'label': {
       const node = nodesInRun.get(claim.node)
       const label = node && run.plan.protocol.view(node).label
       return (node?.up === 'up' && label === claim.label) || label
@@ -165,7 +165,7 @@ function verifyClaim(claim: Claim, context: ClaimContext): unknown {
       const on = claim.writes.map(({ op }) => run.holdersOf(op.id, at).toSorted())
       return on.every((holders) => isJsonEqual(holders, claim.on.toSorted())) || on
     }
-    case 'unfit': {
+    case 'notApplied': {
       const done = run.trace.find(
         (event) =>
           event.kind === 'script' && event.at <= at && run.plan.script[event.line] === findEditInScript(run, edit),
@@ -176,7 +176,7 @@ function verifyClaim(claim: Claim, context: ClaimContext): unknown {
     }
     case 'already':
       return verifyAlreadyClaim(context)
-    case 'heardAgain':
+    case 'resent':
       return verifyNextDeliveryClaim(claim, context)
     case 'noClock': {
       const seen = [run, other].map((oracle) => [

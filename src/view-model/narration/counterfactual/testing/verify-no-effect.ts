@@ -81,7 +81,7 @@ export function verifyNoEffectReason(reason: NoEffectReason, { run, other, at, e
 
 /** Verifies the delay from a dropped message to the next of its type. Returns `true` or the facts. */
 export function verifyNextDeliveryClaim(
-  { from, to, after }: Extract<Claim, { is: 'heardAgain' }>,
+  { from, to, after }: Extract<Claim, { is: 'resent' }>,
   { run, other, at, edit }: ClaimContext,
 ): unknown {
   const dropped = run.trace.find(
