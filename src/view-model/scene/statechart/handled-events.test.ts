@@ -31,10 +31,10 @@ test('E3: reports the transitions and guards by which the old primary becomes a 
   expect(at(5000, 'n1').change).toEqual({ type: 'start', transitions: ['start [is initial primary]'], guards: [] })
   expect(at(6022, 'n1').change).toEqual({
     type: 'stepDownTimeout',
-    transitions: ['step down timeout [is automatic]'],
-    guards: ['isAutomatic: yes'],
+    transitions: ['step down timeout [is automatic failover]'],
+    guards: ['isAutomaticFailover: yes'],
   })
-  expect(at(6646, 'n1').change?.transitions).toEqual(['detect timeout [is automatic]'])
+  expect(at(6646, 'n1').change?.transitions).toEqual(['detect timeout [is automatic failover]'])
   expect(at(8082, 'n1')).toEqual({
     last: { type: 'heartbeat', transitions: ['heartbeat, otherwise'], guards: ['hasStaleEpoch: no'] },
     change: { type: 'heartbeat', transitions: ['heartbeat, otherwise'], guards: ['hasStaleEpoch: no'] },
