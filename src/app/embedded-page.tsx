@@ -7,7 +7,6 @@ import { useUi } from '../ui/state/ui-store.ts'
 import { openDefaultWorkspace, type Workspace } from '../ui/state/workspace.ts'
 import { openRequestedScenario } from '../features/library/open-from-url.ts'
 import { openRunOrLectureLink } from '../features/lecture/open-any-link.ts'
-import { parseEmbedParams, type EmbedParams } from '../features/share/embed/url-options.ts'
 import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
 import { TimelineSlot } from './TimelineSlot.tsx'
 import { getWorkspaceTitle } from '../ui/state/workspace-helpers.ts'
@@ -28,7 +27,12 @@ import { strings as pageStrings } from '../ui/strings.ts'
 import '../features/share/embed/embed.css'
 import { RunControls } from '../features/runs/compare/RunControls.tsx'
 import { ExternalContentBadge } from '../features/lecture/ExternalContentBadge.tsx'
-import { getEmbedHost, connectEmbedHost } from '../features/share/embed/post-message.ts'
+import {
+  getEmbedHost,
+  connectEmbedHost,
+  parseEmbedParams,
+  type EmbedParams,
+} from '../features/share/embed/post-message.ts'
 import { Icon } from '../ui/components/Icon.tsx'
 import { useFullPageLinkProps } from '../features/share/useLink.ts'
 import { strings } from '../features/share/embed/strings.ts'

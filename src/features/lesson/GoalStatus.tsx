@@ -9,12 +9,12 @@ import { showSolution, getAttemptStatus, startAttempt, type AttemptStatus } from
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { findAuthoredAndEdited, switchToRun } from './counterfactual/authored-run.ts'
 import { updateLessonState, useIsInExercise, useIsGoalOpen } from './store.ts'
-import { getParFaultCount, describeParFaultCount, describeGoalReached } from './goal-par.ts'
 import { getGoalTask, type GoalTask } from './goal-task.ts'
 import { strings } from './strings.ts'
 import { isFaultKind } from '../../core/engine/interventions.ts'
 import { getMaxSettings } from '../../core/checkers/goal.ts'
 import type { GoalSpec } from '../../core/engine/scenario.ts'
+import { countChanges } from '../../core/checkers/learner-changes.ts'
 import { CaptionBox } from './caption/CaptionBox.tsx'
 
 /** Returns the translated goal, or `undefined` if the goal is not open. */
@@ -170,4 +170,19 @@ export function GoalHint() {
       }
     />
   )
+}
+
+/**
+ * Returns the goal's par: the number of faults that its solution adds. This is the best known count, not a proven
+ * minimum: the soak test searches for a solution with fewer faults and fails if it finds one.
+ */
+export const getParFaultCount = ({ solution, authored }: Pick<GoalTask, 'solution' | 'authored'>): number | undefined =>
+  solution && countChanges({ ...authored, script: solution }, authored).faults
+
+const describeParFaultCount = (par: number): string => (par === 0 ? strings.parZero() : strings.par({ count: par }))
+
+export function describeGoalReached(faults: number, par: number | undefined): string {
+  if (par === undefined || faults + par === 0) return strings.reached()
+  if (faults < par) return strings.belowPar({ count: par })
+  return `${strings.reached()} ${faults === par ? strings.atPar() : describeParFaultCount(par)}`
 }

@@ -3,8 +3,9 @@ import { Button } from '../../ui/components/Button.tsx'
 import { RadioGroup } from '../../ui/components/Select.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
+import { findChapterCover } from '../../view-model/essay/chapter-covers.ts'
+import { getUrlsFromLab } from '../book/urls.ts'
 import { startAttempt } from './goal-attempt.ts'
-import { EssayLink } from './EssayLink.tsx'
 import { ScenarioSources } from './ScenarioSources.tsx'
 import { getGoalTask } from './goal-task.ts'
 import { strings } from './strings.ts'
@@ -66,6 +67,20 @@ function NarrationSetting() {
         onChange={setNarrationPreference}
         className="flex-col"
       />
+    </Section>
+  )
+}
+
+/** A link to the essay of a chapter, given the chapter's title (e.g. `5 · Leaders and replicas`). */
+function EssayLink({ chapter }: { chapter: string }) {
+  const cover = findChapterCover(chapter)
+  if (!cover) return null
+  return (
+    <Section title={strings.essay()}>
+      <a href={getUrlsFromLab().chapter(cover)} className="block min-h-11 text-14">
+        <span className="block underline underline-offset-4">{translate(cover.title)}</span>{' '}
+        <span className="text-muted">{translate(cover.question)}</span>
+      </a>
     </Section>
   )
 }

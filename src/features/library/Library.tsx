@@ -150,32 +150,24 @@ const BookLink = () => (
   </p>
 )
 
-function WorkshopLink() {
-  const opener = useOpener()
-  return (
-    <p className="border-t border-line text-muted">
-      <Button
-        className="-ms-3 text-ink underline decoration-border underline-offset-4"
-        onClick={() => enterWorkshop(opener)}
-      >
-        {strings.workshop()}
-      </Button>
-      {strings.writeProtocol()}
-    </p>
-  )
-}
-
-const ValidationLink = () => (
+const PageLink = ({ title, hint, onOpen }: { title: string; hint: string; onOpen: () => void }) => (
   <p className="border-t border-line text-muted">
-    <Button
-      className="-ms-3 text-ink underline decoration-border underline-offset-4"
-      onClick={() => useUi.getState().openDrawer('literature')}
-    >
-      {strings.validation()}
+    <Button className="-ms-3 text-ink underline decoration-border underline-offset-4" onClick={onOpen}>
+      {title}
     </Button>
-    {strings.validationHint()}
+    {hint}
   </p>
 )
+
+function WorkshopLink() {
+  const opener = useOpener()
+  return <PageLink title={strings.workshop()} hint={strings.writeProtocol()} onOpen={() => enterWorkshop(opener)} />
+}
+
+function ValidationLink() {
+  const open = () => useUi.getState().openDrawer('literature')
+  return <PageLink title={strings.validation()} hint={strings.validationHint()} onOpen={open} />
+}
 
 interface EmptyResultsProps {
   /** Whether there are matches, but the filters hide all of them. */

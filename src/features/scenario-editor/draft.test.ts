@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { ScenarioError } from '../../core/engine/errors.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { setDraftProtocol, resumeDraft, openDraft, startNewDraft, autosaveDrafts } from './open-draft.ts'
+import { setDraftProtocol, switchToDraft, openDraft, startNewDraft, autosaveDrafts } from './open-draft.ts'
 import { editDraft, redoDraft, undoDraft, useDraft, type ScenarioDraft } from './draft.ts'
 import { addServer as withServer, moveNode } from './edits/nodes.ts'
 import { setDraftText, resetDraftText } from './run-draft.ts'
@@ -108,7 +108,7 @@ describe('draft text', () => {
 })
 
 const otherDrafts = () => useDraft.getState().otherDrafts
-const resumeLatest = () => otherDrafts().slice(0, 1).forEach(resumeDraft)
+const resumeLatest = () => otherDrafts().slice(0, 1).forEach(switchToDraft)
 
 describe('saved drafts', () => {
   test('are offered after a reload, including invalid text and its error', async () => {

@@ -16,7 +16,7 @@ import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import { parseScenarioText } from './text/parse-scenario.ts'
 
 /** Switches to another draft. The previous one stays available through Undo and the list of other drafts. */
-function switchTo(next: ScenarioDraft): void {
+export function switchToDraft(next: ScenarioDraft): void {
   const { present, otherDrafts } = useDraft.getState()
   const others = present && !isUntouched(present) ? [present, ...otherDrafts] : otherDrafts
   pushDraft(next)
@@ -36,7 +36,7 @@ export async function openDraft(protocol: Protocol, openScenario?: Scenario): Pr
   const { present, otherDrafts } = useDraft.getState()
   const isOpen = ({ scenario }: ScenarioDraft) => isSameJsonValue(scenario, openScenario)
   if (!present || (wasDraftRun(present) && !isOpen(present))) {
-    switchTo(otherDrafts.find(isOpen) ?? createDraft(protocol))
+    switchToDraft(otherDrafts.find(isOpen) ?? createDraft(protocol))
   }
 }
 
@@ -46,16 +46,14 @@ export async function openDraftFromRun({ plan }: Run, isPreset: boolean): Promis
   const titles = { chapter: strings.defaultChapter(), question: strings.defaultQuestion() }
   const stops = getCustomStops(plan)
   const custom = { ...toCustomScenario(scenario, titles), ...(stops.length > 0 && { stops }) }
-  switchTo(toDraft(isPreset ? custom : scenario, protocol))
+  switchToDraft(toDraft(isPreset ? custom : scenario, protocol))
   useScenarioEditor.setState({ tab: 'hand' })
 }
-
-export const resumeDraft = (draft: ScenarioDraft): void => switchTo(draft)
 
 /** Starts a new draft with the current protocol. */
 export function startNewDraft(): void {
   const { present } = useDraft.getState()
-  if (present) switchTo(createDraft(present.protocol))
+  if (present) switchToDraft(createDraft(present.protocol))
   useScenarioEditor.setState({ announcement: strings.newDraftStarted() })
 }
 

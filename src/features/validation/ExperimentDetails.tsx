@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { compareWithPublished, hasWideTolerance, type StudyComparison } from '../../runtime/validation/compare.ts'
-import type { KnownDiscrepancy } from '../../runtime/validation/study.ts'
+import type { KnownDiscrepancy, Experiment } from '../../runtime/validation/study.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { getOutcomeColumns, type OutcomeColumns } from '../../runtime/batch/outcome.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
@@ -9,12 +9,19 @@ import { Button } from '../../ui/components/Button.tsx'
 import { useOpener } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { ScenarioSources } from '../lesson/ScenarioSources.tsx'
+import { LineChart } from '../batch/LineChart.tsx'
+import type { LineChartPoint } from '../batch/chart-layout.ts'
 import { isPublishedStudy, type ValidationEntry } from './entries.ts'
 import { fitsStage, openStudyPoint } from './open-point.ts'
 import { runExperiment, stopExperiment, useValidation, type ExperimentState } from './store.ts'
-import { StudyChart } from './StudyChart.tsx'
 import { StudyTable } from './StudyTable.tsx'
-import { getPublishedValues, formatMatchSummary } from './format.ts'
+import {
+  getPublishedValues,
+  formatMatchSummary,
+  formatTitleWithUnit,
+  formatMeasuredValue,
+  formatPublishedValue,
+} from './format.ts'
 import { strings } from './strings.ts'
 
 /** Shows an experiment's published and measured values, with its assumptions and source. */
@@ -144,4 +151,40 @@ function TextSection({ title, texts, children }: { title: string; texts: readonl
       ))}
     </section>
   )
+}
+
+interface StudyChartProps {
+  readonly axis: Experiment['axis']
+  /** The comparisons of one series. */
+  readonly rows: readonly StudyComparison[]
+  readonly onOpen: (row: StudyComparison) => void
+}
+
+/** Plots a study's results against the published values. Needs a numeric axis and at least three points. */
+function StudyChart({ axis, rows, onOpen }: StudyChartProps) {
+  const [first] = rows
+  if (!first || rows.length < 3 || axis.unit === undefined) return null
+  return (
+    <LineChart
+      xLabel={formatTitleWithUnit(axis)}
+      yLabel={formatTitleWithUnit(first.series)}
+      ticks={rows.map(({ point: { label, x } }) => ({ label: translate(label), x }))}
+      lines={[{ title: strings.measured(), points: rows.map(toPoint) }]}
+      onSelect={({ step }) => onOpen(rows[step] ?? first)}
+    />
+  )
+}
+
+function toPoint({ point, actual, published }: StudyComparison): LineChartPoint {
+  const { value, tolerance, bound } = published
+  return {
+    amount: actual,
+    // A one-sided bound has no tolerance band.
+    published: { value, tolerance: typeof tolerance === 'number' && bound === undefined ? tolerance : 0 },
+    description: strings.pointDescription({
+      point: translate(point.label),
+      ours: formatMeasuredValue(actual),
+      theirs: formatPublishedValue(published),
+    }),
+  }
 }

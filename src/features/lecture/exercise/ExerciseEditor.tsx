@@ -9,13 +9,19 @@ import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import type { GoalSolution } from '../../../runtime/fault-search/goal-solver.ts'
+import { formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { type PartItem, updatePart } from '../editor/editor-store.ts'
 import { GoalForm } from './GoalForm.tsx'
 import { openSubmissions } from './submissions-store.ts'
-import { SimplestSolution } from './SimplestSolution.tsx'
 import { strings } from './strings.ts'
 import { showOpenError } from '../../share/open-link.ts'
+import { SearchButton } from '../../fault-search/SearchButton.tsx'
+import { useFaultSearch } from '../../fault-search/useFaultSearch.ts'
+import { strings as searchStrings } from '../../fault-search/strings.ts'
 import { describeSimpleGoal, type GoalContext } from './goal-options.ts'
+import { describeSolution } from './grade-table.ts'
 
 export function ExerciseEditor({ item }: { item: PartItem }) {
   const { key, part } = item
@@ -102,4 +108,30 @@ function createDefaultGoal({ verdicts }: GoalContext): GoalSpec {
   const holding = verdicts.find(({ holds }) => holds === true)
   const { check = '' } = holding ?? verdicts[0] ?? {}
   return { expect: [{ check, holds: holding === undefined }], faultsMax: 1 }
+}
+
+/** Searches for a goal's simplest solution, so that the lecturer can spot unintended shortcuts. */
+function SimplestSolution({ goal, basePlan }: { goal: GoalSpec; basePlan: Plan }) {
+  const search = useFaultSearch<GoalSolution>((searcher, seed, onProgress) =>
+    searcher.findSolution({ goal, authored: basePlan.scenario }, seed, onProgress),
+  )
+  const { state } = search
+  const solution = state?.status === 'found' ? state.found : undefined
+  const count = solution?.changeCount.faults ?? 0
+  return (
+    <div className="mt-3">
+      <SearchButton search={search} label={searchStrings.findSolution()}>
+        {state && searchStrings.solutionProgress({ count: state.runs, number: formatNumber(state.runs) })}
+      </SearchButton>
+      <output className="mt-2 block text-14 empty:hidden">
+        {solution && (
+          <>
+            {count > 0 ? searchStrings.solution({ count }) : searchStrings.solutionWithoutFault()}
+            <strong className="block">{describeSolution({ script: solution.script }, basePlan)}</strong>
+            <span className="text-muted">{searchStrings.tightenGoalHint()}</span>
+          </>
+        )}
+      </output>
+    </div>
+  )
 }

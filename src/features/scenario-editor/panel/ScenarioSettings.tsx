@@ -9,7 +9,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { withSetting } from '../../../core/engine/setting.ts'
 import { ConfigWarnings, ProtocolKnobs } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
-import { setDraftProtocol, resumeDraft, startNewDraft } from '../open-draft.ts'
+import { setDraftProtocol, switchToDraft, startNewDraft } from '../open-draft.ts'
 import { createBoardCommands } from '../board/commands.ts'
 import { applyEdit, useDraft } from '../draft.ts'
 import { useScenarioEditor } from '../editor-store.ts'
@@ -89,7 +89,7 @@ function DraftSwitcher({ current }: { current: Scenario }) {
         .filter(({ scenario }) => scenario !== current)
         .map((draft, index) => (
           // oxlint-disable-next-line react/no-array-index-key -- drafts can have the same title
-          <Button key={index} className="text-start text-14" onClick={() => resumeDraft(draft)}>
+          <Button key={index} className="text-start text-14" onClick={() => switchToDraft(draft)}>
             {strings.resumeDraft({ title: draft.scenario.title, protocol: translate(draft.protocol.title) })}
           </Button>
         ))}

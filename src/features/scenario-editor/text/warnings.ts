@@ -15,6 +15,13 @@ interface Warning {
   readonly message: string
 }
 
+/** Creates a warning about `path`, which also fills the template's `{place}`. */
+const warn = <Values extends object>(
+  path: string,
+  format: (values: NoInfer<Values> & { place: string }) => string,
+  values: Values,
+): readonly Warning[] => [{ path, message: format({ ...values, place: path }) }]
+
 /** Returns the first part of a valid scenario that can have no effect as written, or `null`. */
 export function findScenarioWarning(text: string, scenario: Scenario, protocol: Protocol): ScenarioTextProblem | null {
   const { workload = [], script, stops = [], beats = [] } = scenario
@@ -40,12 +47,11 @@ export function findScenarioWarning(text: string, scenario: Scenario, protocol: 
 
 const checkPositions = (scenario: Scenario): readonly Warning[] =>
   (['nodes', 'clients'] as const).flatMap((field) =>
-    expandNodeCounts(scenario)[field].flatMap(({ at }, i) => {
-      const place = `${field}[${i}].at`
-      return at?.some((fraction) => fraction < 0 || fraction > 1)
-        ? [{ path: place, message: strings.offStage({ place, at: JSON.stringify(at) }) }]
-        : []
-    }),
+    expandNodeCounts(scenario)[field].flatMap(({ at }, i) =>
+      at?.some((fraction) => fraction < 0 || fraction > 1)
+        ? warn(`${field}[${i}].at`, strings.offStage, { at: JSON.stringify(at) })
+        : [],
+    ),
   )
 
 function checkIntervention(
@@ -58,46 +64,35 @@ function checkIntervention(
     return [...checkRecipient(intervention, path, scenario), ...checkKey(intervention, path, protocol)]
   if ('type' in intervention && intervention.type !== undefined) {
     const types = getMessageTypes(protocol)
-    const place = `${path}.type`
     const type = JSON.stringify(intervention.type)
     if (!types.includes(intervention.type))
-      return [{ path: place, message: strings.noSuchMessage({ place, type, types: formatChoices(types) }) }]
+      return warn(`${path}.type`, strings.noSuchMessage, { type, types: formatChoices(types) })
   }
-  if (intervention.do === 'partition' && intervention.sides.filter(({ length }) => length > 0).length < 2) {
-    const place = `${path}.sides`
-    return [{ path: place, message: strings.oneSidedPartition({ place }) }]
-  }
+  if (intervention.do === 'partition' && intervention.sides.filter(({ length }) => length > 0).length < 2)
+    return warn(`${path}.sides`, strings.oneSidedPartition, {})
   if (
     'from' in intervention &&
     intervention.from !== undefined &&
     intervention.to !== undefined &&
     isSameNodeId(intervention.from, intervention.to)
-  ) {
-    const place = `${path}.to`
-    return [{ path: place, message: strings.sameEndpoints({ place }) }]
-  }
+  )
+    return warn(`${path}.to`, strings.sameEndpoints, {})
   return []
 }
 
-function checkNoteId(note: string, place: string, { noteTemplates }: Protocol): readonly Warning[] {
+function checkNoteId(note: string, path: string, { noteTemplates }: Protocol): readonly Warning[] {
   const notes = [...Object.keys(noteTemplates), ...engineNotes]
   return notes.includes(note)
     ? []
-    : [
-        {
-          path: place,
-          message: strings.noSuchNote({ place, note: JSON.stringify(note), notes: formatChoices(notes) }),
-        },
-      ]
+    : warn(path, strings.noSuchNote, { note: JSON.stringify(note), notes: formatChoices(notes) })
 }
 
 function checkRequest(spec: OpSpec, path: string, scenario: Scenario, protocol: Protocol): readonly Warning[] {
   const { atMs = 0, untilMs = Infinity, every, poissonPerSecond } = spec
-  const place = `${path}.untilMs`
   const isEmptyRange = (every ?? poissonPerSecond) !== undefined && untilMs <= atMs
   return [
     ...checkTime(atMs, `${path}.atMs`, scenario),
-    ...(isEmptyRange ? [{ path: place, message: strings.emptyTimeRange({ place, untilMs, atMs }) }] : []),
+    ...(isEmptyRange ? warn(`${path}.untilMs`, strings.emptyTimeRange, { untilMs, atMs }) : []),
     ...checkRecipient(spec, path, scenario),
     ...checkKey(spec, path, protocol),
   ]
@@ -106,22 +101,20 @@ function checkRequest(spec: OpSpec, path: string, scenario: Scenario, protocol: 
 /** Warns about a client read or write that needs a key but has none. */
 function checkKey({ op, key }: Pick<OpSpec, 'op' | 'key'>, path: string, { operations }: Protocol): readonly Warning[] {
   const { semantics, takes } = operations.find((operation) => operation.op === op) ?? {}
-  const place = `${path}.key`
   return key === undefined && semantics !== undefined && takes?.includes('key')
-    ? [{ path: place, message: strings.noKey({ place }) }]
+    ? warn(`${path}.key`, strings.noKey, {})
     : []
 }
 
-function checkTime(at: unknown, place: string, { endMs }: Scenario): readonly Warning[] {
-  return typeof at === 'number' && at > endMs ? [{ path: place, message: strings.afterEnd({ place, at, endMs }) }] : []
+function checkTime(at: unknown, path: string, { endMs }: Scenario): readonly Warning[] {
+  return typeof at === 'number' && at > endMs ? warn(path, strings.afterEnd, { at, endMs }) : []
 }
 
 function checkRecipient({ to, node }: Pick<OpSpec, 'to' | 'node'>, path: string, scenario: Scenario) {
   const servers = formatChoices(expandNodeCounts(scenario).nodes.map(({ id }) => id))
   return Object.entries({ to, node }).flatMap(([field, id]): readonly Warning[] => {
     if (id === undefined || !hasClient(scenario, id)) return []
-    const place = `${path}.${field}`
-    return [{ path: place, message: strings.clientAsRecipient({ place, client: JSON.stringify(id), servers }) }]
+    return warn(`${path}.${field}`, strings.clientAsRecipient, { client: JSON.stringify(id), servers })
   })
 }
 

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { openPreset, type Workspace } from '../../../ui/state/workspace.ts'
-import { parseEmbedParams } from './url-options.ts'
-import { connectEmbedHost } from './post-message.ts'
+import { connectEmbedHost, parseEmbedParams } from './post-message.ts'
 
 const parentWindow = { postMessage: vi.fn<(message: unknown, origin: string) => void>() }
 const otherWindow = {}
