@@ -13,7 +13,7 @@ import { VerdictBars } from './VerdictBars.tsx'
 import { startCurrentBatch } from './series.ts'
 import { MetricDistribution } from './MetricDistribution.tsx'
 import { PredictionTable } from './PredictionTable.tsx'
-import './many.css'
+import './batch.css'
 import { openBatchRun } from './open-run.ts'
 import { MetricPicker, useSelectedMetric } from './MetricPicker.tsx'
 import { BatchForm } from './BatchForm.tsx'
@@ -30,7 +30,7 @@ export function BatchPanel() {
   return (
     <DrawerPanel title={strings.title()} onClose={() => openDrawer(null)}>
       <div className="many">
-        <BatchForm isRunning={batch?.status === 'playing'}>
+        <BatchForm isRunning={batch?.status === 'running'}>
           {!batch && <p className="mb-3 text-14 text-muted">{strings.about()}</p>}
         </BatchForm>
         {batch && <Progress batch={batch} />}

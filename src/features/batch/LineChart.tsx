@@ -1,7 +1,7 @@
 import { useState, type CSSProperties, type KeyboardEvent, type MouseEvent } from 'react'
 import { isCensored } from '../../runtime/batch/sample.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
-import './curve.css'
+import './line-chart.css'
 import { buildChartLayout, getAdjacentPairs, CENSORED_LANE, getToleranceRange } from './chart-layout.ts'
 import type { ChartLayout, ChartLine, PointIndex, ChartTick } from './chart-layout.ts'
 import { strings } from './strings.ts'

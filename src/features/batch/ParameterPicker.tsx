@@ -55,7 +55,7 @@ interface AxisPickerProps {
 }
 
 const groupOf = ({ target: { kind } }: SweepParameter) =>
-  kind === 'knob' ? 'ofKnobs' : kind === 'line' ? 'ofScript' : 'ofNetwork'
+  kind === 'knob' ? 'knobsGroup' : kind === 'line' ? 'scriptGroup' : 'networkGroup'
 
 function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps) {
   const id = useId()

@@ -56,9 +56,9 @@ export function buildBatchSeries(
   { withFix, addJitter }: Pick<BatchOptions, 'withFix' | 'addJitter'>,
 ): readonly BatchSeries[] {
   const needsJitter = addJitter && hasFixedDelays(getCurrentScenario(workspace))
-  const createSeries = (kind: 'asItIs' | 'fixed', scenario: Scenario): BatchSeries => ({
+  const createSeries = (kind: 'current' | 'fixed', scenario: Scenario): BatchSeries => ({
     title: strings[kind](),
-    inlineTitle: strings[`${kind}Within`](),
+    inlineTitle: strings[`${kind}Inline`](),
     difference: kind === 'fixed' ? strings.theFix() : undefined,
     // Normalized through `createPlan`, so that it equals the scenario of any run opened from this series.
     scenario: createPlan(needsJitter ? withJitter(scenario) : scenario, workspace.protocol).scenario,
@@ -66,7 +66,7 @@ export function buildBatchSeries(
     outcomes: [],
   })
   const fix = withFix ? getFixedScenario(workspace) : undefined
-  return [createSeries('asItIs', getCurrentScenario(workspace)), ...(fix ? [createSeries('fixed', fix)] : [])]
+  return [createSeries('current', getCurrentScenario(workspace)), ...(fix ? [createSeries('fixed', fix)] : [])]
 }
 
 /** Counts the interventions that target a message by send time, which may not match under another seed. */

@@ -33,7 +33,7 @@ export function startBatch(
   let timer: ReturnType<typeof setTimeout> | undefined
   let batch: BatchState = {
     workspace,
-    status: 'playing',
+    status: 'running',
     series,
     sweep,
     seedCount,
@@ -69,7 +69,7 @@ export function startBatch(
   })
   stopCurrentBatch = () => {
     terminate()
-    if (batch.status === 'playing') flush({ status: 'cancelled' })
+    if (batch.status === 'running') flush({ status: 'cancelled' })
   }
   flush()
 }
@@ -144,7 +144,7 @@ export interface BatchOptions {
 export interface BatchState extends BatchSpec {
   /** The workspace that was open when the batch started. */
   readonly workspace: Workspace
-  readonly status: 'playing' | 'done' | 'cancelled' | 'stopped'
+  readonly status: 'running' | 'done' | 'cancelled' | 'stopped'
   readonly seedCount: number
   /** The number of runs across all series. */
   readonly total: number

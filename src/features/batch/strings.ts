@@ -23,7 +23,7 @@ export const strings = defineStrings('many', {
   // Progress
   runsCompleted: 'Runs played',
   runs: { one: '{number} run', other: '{number} runs' },
-  playing: { one: '{done} of {number} run so far', other: '{done} of {number} runs so far' },
+  running: { one: '{done} of {number} run so far', other: '{done} of {number} runs so far' },
   cancelled: {
     one: '{done} of {number} run, then cancelled',
     other: '{done} of {number} runs, then cancelled',
@@ -46,10 +46,10 @@ export const strings = defineStrings('many', {
   },
 
   // Series names
-  asItIs: 'As it is',
+  current: 'As it is',
   fixed: 'With the fix',
-  asItIsWithin: 'as it is',
-  fixedWithin: 'with the fix',
+  currentInline: 'as it is',
+  fixedInline: 'with the fix',
 
   // Opening a run
   seed: 'seed {seed}',
@@ -142,9 +142,9 @@ export const strings = defineStrings('many', {
   noParameter: 'None: only the seed changes',
   secondParameter: 'A curve for each value of',
   noSecondParameter: 'Nothing else',
-  ofKnobs: 'Settings',
-  ofNetwork: 'Network and servers',
-  ofScript: 'The script',
+  knobsGroup: 'Settings',
+  networkGroup: 'Network and servers',
+  scriptGroup: 'The script',
   parameterWithValue: '{dial} (now {value})',
   from: 'From',
   to: 'To',

@@ -16,7 +16,7 @@ interface SearchButtonProps {
 
 /** Starts, stops and resumes a search, and shows its status. A single button does all three, to keep the focus. */
 export function SearchButton({ search: { state, start, stop }, label, ariaLabel, children }: SearchButtonProps) {
-  const isRunning = state?.status === 'going'
+  const isRunning = state?.status === 'running'
   const text = isRunning ? strings.stop() : state?.status === 'stopped' ? strings.resume() : label
   return (
     <>

@@ -7,7 +7,7 @@ import type { SearchWorkerApi, SearchProgressListener } from './worker.ts'
 /** The state of a fault search. `runs` counts all workers, including the runs before a stop and resume. */
 export type FaultSearchState<Result> = FaultSearchProgress &
   (
-    | { readonly status: 'going' | 'stopped' }
+    | { readonly status: 'running' | 'stopped' }
     | { readonly status: 'found'; readonly found: Result }
     | { readonly status: 'failed'; readonly reason: string }
   )
@@ -34,7 +34,7 @@ export function useFaultSearch<Result>(search: SearchFn<Result>) {
 
   const stop = () => {
     running.current.end()
-    setState((current) => (current?.status === 'going' ? { ...current, status: 'stopped' } : current))
+    setState((current) => (current?.status === 'running' ? { ...current, status: 'stopped' } : current))
   }
   const start = () => {
     const { end: endPrevious, nextSeed } = running.current
@@ -56,12 +56,12 @@ export function useFaultSearch<Result>(search: SearchFn<Result>) {
       if (isOver) return
       const next = toState(mergeProgress(progressByWorker, previousRuns))
       setState(next)
-      if (next.status !== 'going') end()
+      if (next.status !== 'running') end()
     }
     const runWorker = async ({ api, guard }: (typeof workers)[number], i: number) => {
       const report: SearchProgressListener = (progress) => {
         progressByWorker[i] = { runs: 0, stage: 'own', ...progressByWorker[i], ...progress }
-        update((total) => ({ ...total, status: 'going' }))
+        update((total) => ({ ...total, status: 'running' }))
       }
       try {
         const { found, runs } = await guard(search(api, nextSeed + i, proxy(report)))
@@ -74,7 +74,7 @@ export function useFaultSearch<Result>(search: SearchFn<Result>) {
       }
     }
     running.current = { end, nextSeed: nextSeed + size }
-    update((total) => ({ ...total, status: 'going' }))
+    update((total) => ({ ...total, status: 'running' }))
     workers.forEach((worker, i) => void runWorker(worker, i))
   }
   return { state, start, stop }

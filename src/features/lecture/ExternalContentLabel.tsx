@@ -5,7 +5,7 @@ import { refreshLectures, useLectureStore } from './lecture-store.ts'
 import { getLecturePosition, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { isExternalLecture } from './external-lecture.ts'
 import { useSavedWork } from '../saved-work/saved-work-store.ts'
-import './from-link.css'
+import './external-content.css'
 import { strings } from '../share/strings.ts'
 
 type ExternalContent = 'run' | 'lecture'

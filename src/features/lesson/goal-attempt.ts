@@ -96,10 +96,10 @@ function describeExcess(excess: AttemptResult['excess'][number]): string {
       if (!isFaultKind(excess.kind)) return strings.otherChangeNotAllowed()
       const fault = getFaultNames([excess.kind]).join('')
       if (excess.only === 'moved') return strings.onlyTimeMayChange({ fault })
-      return strings[excess.only ? 'onlyItsTarget' : 'storysFault']({ fault })
+      return strings[excess.only ? 'keepFaultTime' : 'keepAuthoredFault']({ fault })
     }
     case 'asked':
-      return strings[excess.only ? 'onlyWhenAsked' : 'otherRequest']({ request: title || excess.op })
+      return strings[excess.only ? 'changeOnlyRequestTime' : 'otherRequest']({ request: title || excess.op })
     case 'set':
       return strings.settingLocked({ setting: title || excess.name })
   }

@@ -86,7 +86,7 @@ export function parseWorkspaceOrScenario(content: string, fileName: string): Wor
 }
 
 export function parseJsonFile(content: string, fileName: string): unknown {
-  const json = tryParseJson(content)
+  const json = tryParseFileContent(content)
   if (json === undefined) throw new FileError(strings.notJson({ file: fileName }))
   return json
 }
@@ -133,7 +133,7 @@ function validateRunIndexes({ runs, shown: shownIndex }: WorkspaceFile): void {
   }
 }
 
-function tryParseJson(content: string): unknown {
+function tryParseFileContent(content: string): unknown {
   try {
     return isJsonTooDeep(content) ? undefined : JSON.parse(content.replace(/^\uFEFF/, ''))
   } catch {
@@ -144,14 +144,14 @@ function tryParseJson(content: string): unknown {
 /** Detects a lecture file, even an invalid one. */
 export function isLectureFile(content: string): boolean {
   if (/^\uFEFF?\s*\{\s*"lecture"/.test(content)) return true
-  const json = tryParseJson(content)
+  const json = tryParseFileContent(content)
   return isRecord(json) && 'lecture' in json && 'parts' in json
 }
 
 /** Detects a workspace or scenario file, even an invalid one, as opposed to a history file. */
 export function isWorkspaceOrScenario(content: string): boolean {
   if (/^\uFEFF?\s*\{\s*"faultline"/.test(content)) return true
-  const json = tryParseJson(content)
+  const json = tryParseFileContent(content)
   return isRecord(json) && !('ops' in json) && ('faultline' in json || 'protocol' in json || 'script' in json)
 }
 

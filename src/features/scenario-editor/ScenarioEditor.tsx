@@ -13,7 +13,7 @@ import { runDraft, setDraftText, resetDraftText } from './run-draft.ts'
 import { NoticeBar } from '../../ui/notifications/NoticeBar.tsx'
 import { finishEdit, useScenarioEditor } from './editor-store.ts'
 import { strings } from './strings.ts'
-import './build.css'
+import './scenario-editor.css'
 import { findScenarioWarning } from './text/warnings.ts'
 import { JsonEditor } from './text/JsonEditor.tsx'
 import { prettyPrintJson } from './text/format-json.ts'
@@ -93,7 +93,7 @@ function EditorActions({ onClose }: { onClose: () => void }) {
 }
 
 const tabs = [
-  ['hand', strings.boardTab],
+  ['board', strings.boardTab],
   ['text', strings.textTab],
 ] as const
 
@@ -121,7 +121,7 @@ function EditorTabs({ draft }: { draft: ScenarioDraft }) {
           </Tab>
         ))}
       </TabList>
-      <TabPanel id="hand" className={panelClass}>
+      <TabPanel id="board" className={panelClass}>
         <div className="builder-by-hand">
           <EditorBoard run={run} />
           <section aria-label={strings.settings()} className="builder-settings p-5">

@@ -7,10 +7,10 @@ import type { BoardPosition } from './edits/node-list.ts'
 export type BoardTarget =
   | { readonly kind: 'node'; readonly id: NodeId }
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId }
-  | { readonly kind: 'ground'; readonly at: BoardPosition }
+  | { readonly kind: 'empty'; readonly at: BoardPosition }
 
 interface EditorState {
-  readonly tab: 'hand' | 'text'
+  readonly tab: 'board' | 'text'
   readonly selected: NodeId | null
   readonly menu: { readonly target: BoardTarget; readonly anchor: MenuAnchor; readonly isLinking: boolean } | null
   /** A description of the last edit, for screen readers. */
@@ -19,7 +19,7 @@ interface EditorState {
 
 /** The scenario editor's UI state. The draft itself is in `useDraft`. */
 export const useScenarioEditor = create<EditorState>()(() => ({
-  tab: 'hand',
+  tab: 'board',
   selected: null,
   menu: null,
   announcement: '',

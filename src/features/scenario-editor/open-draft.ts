@@ -47,7 +47,7 @@ export async function openDraftFromRun({ plan }: Run, isPreset: boolean): Promis
   const stops = getCustomStops(plan)
   const custom = { ...toCustomScenario(scenario, titles), ...(stops.length > 0 && { stops }) }
   switchToDraft(toDraft(isPreset ? custom : scenario, protocol))
-  useScenarioEditor.setState({ tab: 'hand' })
+  useScenarioEditor.setState({ tab: 'board' })
 }
 
 /** Starts a new draft with the current protocol. */

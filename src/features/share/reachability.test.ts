@@ -3,7 +3,7 @@ import { parseHostedUrl, getReachability } from './reachability.ts'
 import { getShareSite } from './share-url.ts'
 
 const hosted = 'https://course.example/faultline/'
-const siteAt = (href: string, { isFramed = false, copy = '' } = {}) => getShareSite(href, isFramed, copy)
+const siteAt = (href: string, { isFramed = false, hostedUrl = '' } = {}) => getShareSite(href, isFramed, hostedUrl)
 
 describe('getReachability', () => {
   test.each([
@@ -38,7 +38,7 @@ describe('getReachability', () => {
 describe('getShareSite', () => {
   test("uses a public page's own URL even if a hosted copy exists", () => {
     const site = { url: 'https://a.example/b/', reach: 'everyone' }
-    expect(siteAt('https://a.example/b/?lang=de#A123', { copy: hosted })).toEqual(site)
+    expect(siteAt('https://a.example/b/?lang=de#A123', { hostedUrl: hosted })).toEqual(site)
   })
 
   test.each([
@@ -48,7 +48,7 @@ describe('getShareSite', () => {
     'about:srcdoc',
     'blob:http://localhost:8888/0b1c',
   ])('uses the hosted copy for %s', (href) => {
-    expect(siteAt(href, { copy: hosted })).toEqual({ url: hosted, reach: 'everyone' })
+    expect(siteAt(href, { hostedUrl: hosted })).toEqual({ url: hosted, reach: 'everyone' })
   })
 
   test("reports the page's own reachability if there is no hosted copy", () => {

@@ -16,8 +16,8 @@ type FocusField = 'say' | 'ask'
 interface StopEditorState {
   /** The open stop forms of each workspace's player. */
   readonly drafts: ReadonlyMap<Player, readonly StopDraft[]>
-  /** A pending request to focus a field in the form of the stop with key `of`. */
-  readonly focusRequest: { readonly of: string; readonly field: FocusField } | null
+  /** A pending request to focus a field in the form of a stop. */
+  readonly focusRequest: { readonly stopKey: string; readonly field: FocusField } | null
 }
 
 /** Drafts are stored outside the components, so they survive playback and switching tabs. */
@@ -44,7 +44,7 @@ export function useStopDrafts(): readonly StopDraft[] {
 }
 
 export const useRequestedFocus = (draft: StopDraft): FocusField | undefined =>
-  useStopEditor(({ focusRequest }) => (focusRequest?.of === draft.of ? focusRequest.field : undefined))
+  useStopEditor(({ focusRequest }) => (focusRequest?.stopKey === draft.of ? focusRequest.field : undefined))
 
 export const clearFocusRequest = (): void => useStopEditor.setState({ focusRequest: null })
 
@@ -54,7 +54,7 @@ export function setStopDraft(player: Player, draft: StopDraft, field?: FocusFiel
   const index = drafts.findIndex(({ of }) => of === draft.of)
   const next = index < 0 ? [...drafts, draft] : drafts.with(index, draft)
   setDrafts(player, next)
-  if (field) useStopEditor.setState({ focusRequest: { of: draft.of, field } })
+  if (field) useStopEditor.setState({ focusRequest: { stopKey: draft.of, field } })
 }
 
 export const removeStopDraft = (player: Player, { of }: StopDraft): void =>

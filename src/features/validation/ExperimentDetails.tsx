@@ -89,9 +89,9 @@ function Controls({ entry: { id, experiment, study }, state, comparisons }: Cont
   const count = experiment.seeds * experiment.points.length
   const runs = formatNumber(count)
   const done = formatNumber(state?.outcomes.reduce((sum, { length }) => sum + length, 0) ?? 0)
-  const isRunning = state?.status === 'playing'
+  const isRunning = state?.status === 'running'
   const statusTexts = {
-    playing: () => '',
+    running: () => '',
     done: () => (comparisons.length === 0 ? '' : strings.done({ verdict: formatMatchSummary(comparisons, study) })),
     stopped: () =>
       state?.error === undefined ? strings.stopped({ done, runs }) : strings.failed({ why: translate(state.error) }),

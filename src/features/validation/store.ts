@@ -10,7 +10,7 @@ const FLUSH_INTERVAL_MS = 250
 
 /** The status of an experiment and its results so far. */
 export interface ExperimentState {
-  readonly status: 'playing' | 'done' | 'stopped'
+  readonly status: 'running' | 'done' | 'stopped'
   /** The outcomes of each point, sorted by seed. */
   readonly outcomes: readonly (readonly RunOutcome[])[]
   /** The reason why some runs are missing, if any are. */
@@ -34,7 +34,7 @@ export const stopExperiment = (): void => stopCurrent()
 /** Runs an experiment in workers, stopping any that is already running. */
 export function runExperiment(id: string, { scenario, points, seeds: seedCount }: Experiment): void {
   stopExperiment()
-  let state: ExperimentState = { status: 'playing', outcomes: points.map(() => []) }
+  let state: ExperimentState = { status: 'running', outcomes: points.map(() => []) }
   let timer: ReturnType<typeof setTimeout> | undefined
   const flush = (change: Partial<ExperimentState> = {}) => {
     clearTimeout(timer)
@@ -62,7 +62,7 @@ export function runExperiment(id: string, { scenario, points, seeds: seedCount }
   )
   stopCurrent = () => {
     terminate()
-    if (state.status === 'playing') flush({ status: 'stopped' })
+    if (state.status === 'running') flush({ status: 'stopped' })
   }
   flush()
 }

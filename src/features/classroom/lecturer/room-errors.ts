@@ -9,7 +9,7 @@ export function describeRoomProblem({ lecturer, error }: RoomState): string | un
   if (error === 'moved') return strings.moved()
   if (!lecturer) return undefined
   if (error === 'refused') return brokerConfig?.isEmbedded ? strings.notThisMachine() : strings.loginRejected()
-  if (error === 'mute') return strings.broadcastsDropped()
+  if (error === 'broadcastsDropped') return strings.broadcastsDropped()
   if (error === 'unreachable') return lecturer.isOwn ? strings.connectionLost() : strings.unreachable()
   if (!lecturer.isOwn) return strings.opening()
   return isReachableFromPhones ? undefined : strings.notForPhones()

@@ -13,7 +13,7 @@ import { createConnectionProof } from '../../../runtime/classroom/signatures.ts'
 import { connectToBroker, generateSecret, type BrokerLogin } from '../broker-connection.ts'
 
 /** Why a room is not open: no connection, login rejected, or the broker drops our broadcasts (`mute`). */
-export type RoomHostError = 'unreachable' | 'refused' | 'mute'
+export type RoomHostError = 'unreachable' | 'refused' | 'broadcastsDropped'
 
 export interface RoomHost {
   /** Broadcasts content that may depend on the votes. Pending messages are processed first. */
@@ -60,7 +60,7 @@ export function hostRoom(
     if (effect.do === 'say') connection.send(effect.text)
     else if (effect.do === 'listen') connection.setSubscriptions(getTopics(effect.phones))
     else {
-      if (!state.isOwn) error = 'mute'
+      if (!state.isOwn) error = 'broadcastsDropped'
       connection.reconnect()
     }
   }
@@ -105,7 +105,7 @@ export function hostRoom(
       onDisconnect: (refusalCode) => {
         if (refusalCode === IDENTIFIER_REJECTED && broker.login === 'key') return commit({ ...state, status: 'taken' })
         if (refusalCode !== undefined && AUTH_FAILURES.includes(refusalCode)) error = 'refused'
-        else if (error !== 'mute') error = 'unreachable'
+        else if (error !== 'broadcastsDropped') error = 'unreachable'
         send({ type: 'down' })
       },
       onMessage: (message) => {

@@ -30,7 +30,7 @@ export function FailureCombinations() {
     of: spellCount(servers.length),
   })
   const getLabel = ({ crashed, isFatal }: FailureCombination) =>
-    strings[isFatal ? 'fatalWay' : 'harmlessWay']({
+    strings[isFatal ? 'fatalCombination' : 'harmlessCombination']({
       servers: formatList(crashed.map((id) => getNodeName(run.plan, id))),
     })
   const play = (combination: FailureCombination) => {

@@ -34,8 +34,8 @@ export const strings = defineStrings('evidence', {
     one: 'The red one takes every copy of a part of the data. Choose any to play it.',
     other: '{count} of them, in red, take every copy of a part of the data. Choose any to play it.',
   },
-  fatalWay: '{servers}: every copy of a part',
-  harmlessWay: '{servers}: not every copy of any part',
+  fatalCombination: '{servers}: every copy of a part',
+  harmlessCombination: '{servers}: not every copy of any part',
 
   // Guarantees.
   guarantees: 'Promises',

@@ -54,10 +54,10 @@ export function describePrediction({ run, check, answer }: Prediction, player: P
   const { at, moment } = player.getState()
   const { violated, undecided } = getRunStatus(run, moment)
   const isPredicted = (verdict: { readonly check: string }) => check === null || verdict.check === check
-  if (violated.some(isPredicted)) return strings[check === null ? 'cameOtherwise' : 'cameSo']({ answer })
+  if (violated.some(isPredicted)) return strings[check === null ? 'predictionWrong' : 'predictionCorrect']({ answer })
   if (at < run.plan.endsAt) return ''
   if (undecided.some(isPredicted)) return strings.predictionUndecided({ answer })
-  return strings[check === null ? 'cameSo' : 'cameOtherwise']({ answer })
+  return strings[check === null ? 'predictionCorrect' : 'predictionWrong']({ answer })
 }
 
 /** Describes whether an answer to an authored question was right. Quotes the question, which is no longer shown. */

@@ -5,7 +5,7 @@ import { useProgress } from '../../lesson/progress/store.ts'
 import { isScenarioDone } from '../completion.ts'
 import { strings } from '../strings.ts'
 import { thumbnailSize, type Thumbnail } from './thumbnail.ts'
-import './pictures.css'
+import './thumbnails.css'
 
 /** A scenario's framed thumbnail, with a check mark once the scenario is done. */
 export function ScenarioThumbnail({ id, className = '' }: { id: string; className?: string }) {

@@ -110,7 +110,7 @@ function getMenuTitle(target: BoardTarget, plan: Plan): string {
       return getNodeName(plan, target.id)
     case 'link':
       return strings.between({ a: getNodeName(plan, target.from), b: getNodeName(plan, target.to) })
-    case 'ground':
+    case 'empty':
       return strings.emptySpot()
   }
 }

@@ -16,7 +16,7 @@ export function getBoardMenuEntries(target: BoardTarget, plan: Plan, commands: B
       return nodeEntries(target.id, plan, commands)
     case 'link':
       return linkEntries(target.from, target.to, plan, commands)
-    case 'ground':
+    case 'empty':
       return [
         { id: 'server', label: strings.serverHere(), onSelect: () => commands.add('server', target.at) },
         { id: 'client', label: strings.clientHere(), onSelect: () => commands.add('client', target.at) },

@@ -41,7 +41,7 @@ export function attachBoardPointer(svg: SVGSVGElement, renderer: BoardRenderer, 
   const getTarget = (event: MouseEvent): BoardTarget => {
     const target = findClosestTarget(event.target)?.target
     if (target?.kind === 'node' || target?.kind === 'link') return target
-    return { kind: 'ground', at: renderer.toBoardPosition(toBoardPoint(event)) }
+    return { kind: 'empty', at: renderer.toBoardPosition(toBoardPoint(event)) }
   }
   const end = (): void => {
     clearTimeout(longPress)
