@@ -98,10 +98,10 @@ function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver
   }
 }
 
-const PartialLinearization = lazyComponent(
-  () => import('../../history-checker/LinearizabilityEvidence.tsx'),
-  'PartialLinearization',
-)
+const PartialLinearization = lazyComponent(async () => {
+  const { PartialLinearization: Part } = await import('../../history-checker/LinearizabilityEvidence.tsx')
+  return { Part }
+}, 'Part')
 
 const MAX_OPERATIONS = 8
 
