@@ -56,7 +56,6 @@ export const strings = defineStrings('lecturePage', {
   openNow: 'Open now',
   saved: 'Saved work',
   add: 'Add {title}',
-  positionInLecture: 'number {number} in the lecture',
 
   forAudience: 'For the audience',
   forAudienceHint:

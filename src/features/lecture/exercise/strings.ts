@@ -100,7 +100,6 @@ export const strings = defineStrings('exercise', {
   name: 'Your name',
   why: 'Why does it go like this? Two sentences',
   isReached: '✓ Your run reaches the goal.',
-  isMissed: 'Your run does not reach the goal yet. {why}',
   checking: 'Your run is played to its end …',
   linkPlaceholder: 'Add your name and your sentences, and your link appears here.',
   sendLinkHint: 'Send this link to your lecturer. It holds your run, your name and your sentences.',
