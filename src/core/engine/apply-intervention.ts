@@ -16,9 +16,8 @@ import { planAddedNode, getDefaultRole, getAddedNodeRole } from './plan.ts'
 import { dropBlockedMessages } from './send-message.ts'
 import { createOp, submitOperatorCommand, submitClientOp } from './requests.ts'
 import { getHighestEpochLeader } from './latest-leader.ts'
-import { createMachineEvent } from './machine-events.ts'
-import { dispatchEvent } from './dispatch.ts'
-import { createTimerRandom, setClockDrift, stopNodeTimer } from './timers.ts'
+import { dispatchTimer } from './dispatch.ts'
+import { setClockDrift, stopNodeTimer } from './timers.ts'
 import { applyMessageFault, applyToHeldMessage, type MessageIntervention } from './message-faults.ts'
 
 const APPLIED = null
@@ -77,8 +76,7 @@ const isSelector = (intervention: Intervention): intervention is MessageInterven
 /** Resolves a node id or a role such as `@leader`. Returns the reason as a string if nothing matches. */
 function resolveNode(sim: SimulationState, ref: string): NodeRuntime | string {
   if (!ref.startsWith('@')) {
-    const index = sim.indexById.get(ref)
-    const node = index === undefined ? undefined : sim.nodes[index]
+    const node = sim.findNode(ref)
     return node && !node.removed ? node : `there is no ${ref} now`
   }
   const servers = sim.nodes.filter((node) => !node.planned.client && !node.removed && node.state.up === 'up')
@@ -90,8 +88,7 @@ function resolveNode(sim: SimulationState, ref: string): NodeRuntime | string {
 
 /** Like `resolveNode`, but also finds removed nodes, whose messages may still be in flight. */
 function resolveEndpoint(sim: SimulationState, ref: string): NodeRuntime | string {
-  const index = sim.indexById.get(ref)
-  return index === undefined ? resolveNode(sim, ref) : sim.nodeAt(index)
+  return sim.findNode(ref) ?? resolveNode(sim, ref)
 }
 
 function findLeader(protocol: Protocol, servers: readonly NodeRuntime[]): NodeRuntime | undefined {
@@ -121,15 +118,12 @@ const linkHandler =
     if (typeof from === 'string') return from
     if (typeof to === 'string') return to
     affected.push(from.planned.id, to.planned.id)
-    for (const [x, y] of oneWay
-      ? [[from, to] as const]
-      : ([
-          [from, to],
-          [to, from],
-        ] as const)) {
-      const link = sim.links.get(x.index, y.index, sim.nodes)
+    const addFault = (sender: NodeRuntime, receiver: NodeRuntime): void => {
+      const link = sim.links.get(sender.index, receiver.index, sim.nodes)
       link.fault = addLinkFault(link.fault, sim.at, toChange(intervention))
     }
+    addFault(from, to)
+    if (!oneWay) addFault(to, from)
     dropBlockedMessages(sim, causeId)
     return APPLIED
   }
@@ -218,26 +212,14 @@ const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
     if (node.state.up !== 'up') return `${node.planned.id} is ${node.state.up}`
     if (!timer) return `${node.planned.id}'s timer ${intervention.timer} is not running`
     stopNodeTimer(node, timer.name)
-    sim.trace?.push({
-      id: sim.traceCount,
-      at: sim.at,
-      step: sim.steps,
-      cause: causeId,
-      kind: 'timer',
-      node: node.planned.id,
-      name: timer.name,
-      forced: true,
-    })
-    const event = createMachineEvent(sim, node, createTimerRandom(timer), timer.eventType)
-    dispatchEvent(sim, node, event, timer.eventHash, sim.traceCount++)
+    dispatchTimer(sim, node, timer, causeId, true)
     return APPLIED
   }),
   ...(Object.fromEntries(toggleFaultKinds.map((kind) => [kind, toggleHandler])) as {
     readonly [K in ToggleFaultKind]: InterventionHandler<K>
   }),
   add: (sim, intervention, causeId, affected) => {
-    const index = sim.indexById.get(intervention.node)
-    const node = index === undefined ? undefined : sim.nodes[index]
+    const node = sim.findNode(intervention.node)
     if (node && !node.removed) return `${intervention.node} is there already`
     const { protocol } = sim.plan
     const wasClient = node?.planned.client

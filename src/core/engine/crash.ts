@@ -1,6 +1,6 @@
 import { abandonRequest } from './responses.ts'
 import { readMonotonicClock } from './clock.ts'
-import type { StepInfo, NodeId, NodeState } from './protocol.ts'
+import type { BootInfo, StepInfo, NodeId, NodeState } from './protocol.ts'
 import { msToMicros } from './protocol.ts'
 import type { SimulationState, NodeRuntime } from './simulation-state.ts'
 import { addToChecksum } from './checksum.ts'
@@ -59,7 +59,7 @@ const getInitialMembers = memoizeWeak((nodes: Plan['nodes']): readonly NodeId[] 
 export function createBootState(sim: SimulationState, node: NodeRuntime, up: NodeState['up']): NodeState {
   const role = sim.plan.protocol.roles[node.planned.role]
   const present = sim.nodes.filter((peer) => !peer.removed)
-  const boot = {
+  const boot: BootInfo = {
     self: node.planned.id,
     members: getInitialMembers(sim.plan.nodes),
     clients: present.filter((peer) => peer.planned.client).map((peer) => peer.planned.id),
@@ -73,7 +73,7 @@ export function createBootState(sim: SimulationState, node: NodeRuntime, up: Nod
     role: node.planned.role,
     up,
     leaf: node.stepper.initial,
-    context: role?.start(boot as never),
+    context: role?.start(boot as BootInfo<never>),
   }
 }
 
@@ -111,6 +111,6 @@ export function handleDiskFull(sim: SimulationState, node: NodeRuntime, eventTyp
     return
   }
   const noteId = recordEngineNote(sim, node, 'notStored', causeId)
-  const timer = node.timers.find(({ eventType: event }) => event === eventType)
+  const timer = node.timers.find((slot) => slot.eventType === eventType)
   if (timer) startNodeTimer(sim, node, timer.name, TIMER_RETRY_US, TIMER_RETRY_US, noteId)
 }

@@ -1,11 +1,11 @@
 import type { EngineEffect, EventContext, StepInfo, Message, SendParams } from './protocol.ts'
-import type { SimulationState, NodeRuntime, ScheduledEvent, Envelope } from './simulation-state.ts'
+import type { SimulationState, NodeRuntime, ScheduledEvent, Envelope, TimerSlot } from './simulation-state.ts'
 import { handleDiskFull } from './crash.ts'
 import { addToChecksum } from './checksum.ts'
-import { createMessageEvent } from './machine-events.ts'
+import { createMachineEvent, createMessageEvent } from './machine-events.ts'
 import { transmitMessage, getMessageId, recordMessageLoss } from './send-message.ts'
 import { completeRequest } from './responses.ts'
-import { startNodeTimer, stopNodeTimer } from './timers.ts'
+import { createTimerRandom, startNodeTimer, stopNodeTimer } from './timers.ts'
 import { applyArmedSelectors } from './message-faults.ts'
 import { drawForMessage } from './network.ts'
 import type { MachineEffect } from './statechart/machine.ts'
@@ -158,4 +158,27 @@ export function deliverMessage(
   const from = sim.nodeAt(envelope.from).planned.id
   const event = createMessageEvent(sim, node, () => drawForMessage(envelope.key, envelope.copy), from, message)
   dispatchEvent(sim, node, event, envelope.key.flow.typeHash, traceId, from, message)
+}
+
+/** Traces a timeout and passes it to the node. `forced` means that a `timeout` intervention fired the timer early. */
+export function dispatchTimer(
+  sim: SimulationState,
+  node: NodeRuntime,
+  timer: TimerSlot,
+  cause: number,
+  forced: boolean,
+): void {
+  sim.trace?.push({
+    id: sim.traceCount,
+    at: sim.at,
+    step: sim.steps,
+    cause,
+    kind: 'timer',
+    node: node.planned.id,
+    name: timer.name,
+    forced,
+  })
+  const traceId = sim.traceCount++
+  const event = createMachineEvent(sim, node, createTimerRandom(timer), timer.eventType)
+  dispatchEvent(sim, node, event, timer.eventHash, traceId)
 }

@@ -1,3 +1,5 @@
+import { truncate } from '../../lib/truncate.ts'
+
 /** A validation error in a scenario, intervention or knob, with its path and the found and expected values. */
 export class ScenarioError extends Error {
   readonly path: string
@@ -31,7 +33,7 @@ export function formatValue(value: unknown): string {
   // `JSON.stringify` would print NaN and Infinity as null.
   if (typeof value === 'number' && !Number.isFinite(value)) return String(value)
   const text = JSON.stringify(value) ?? typeof value
-  return text.length > MAX_VALUE_CHARS ? `${text.slice(0, MAX_VALUE_CHARS)}…` : text
+  return truncate(text, MAX_VALUE_CHARS)
 }
 
 /** Formats allowed values for an error message: `"a", "b" or "c"`. Long lists are truncated. */

@@ -3,8 +3,6 @@ import type { Reducer } from './protocol.ts'
 import { runPuppets } from './testing/test-run.ts'
 import { runOnClient, getPuppetContext, setRoleCmd, replyCmd, sendCmd, runOnNode } from './testing/puppet-protocol.ts'
 
-const types = (seen: readonly { readonly type: string }[]): readonly string[] => seen.map((event) => event.type)
-
 describe("`add` and `remove` change the set of nodes, not the protocol's membership", () => {
   test('an added node boots with an empty disk and can exchange messages', () => {
     const run = runPuppets([
@@ -58,7 +56,7 @@ describe("`add` and `remove` change the set of nodes, not the protocol's members
   test('a message to a node that does not exist yet is silently discarded', () => {
     const run = runPuppets([runOnNode(5, 'n1', sendCmd('n4', 'early')), { atMs: 10, do: 'add', node: 'n4' }])
     expect(run.arrivals()).toEqual([])
-    expect(types(run.seen('n1'))).toEqual(['start', 'op'])
+    expect(run.seenTypes('n1')).toEqual(['start', 'op'])
   })
 
   test('a removed node leaves the world and refuses messages, but its own still arrive', () => {

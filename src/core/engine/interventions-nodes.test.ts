@@ -12,7 +12,6 @@ import {
   type PuppetDisk,
 } from './testing/puppet-protocol.ts'
 
-const types = (seen: readonly { readonly type: string }[]): readonly string[] => seen.map((event) => event.type)
 const withDisk = (disk: PuppetDisk): object => ({ nodes: [{ id: 'n1' }, { id: 'n2', disk }, { id: 'n3' }] })
 
 describe('crash', () => {
@@ -32,7 +31,7 @@ describe('crash', () => {
       runOnNode(10, 'n1', sendCmd('n2', 'hello', [sendCmd('n1', 'reply')])),
     ])
     expect(run.losses()).toEqual(['refused:hello@20'])
-    expect(types(run.seen('n1'))).toEqual(['start', 'op'])
+    expect(run.seenTypes('n1')).toEqual(['start', 'op'])
   })
 
   test('messages sent before the crash still arrive', () => {
@@ -69,7 +68,7 @@ describe('crash', () => {
     )
     expect(getPuppetContext(run.node('n2', 9).state).disk).toEqual({ kept: 'old' })
     expect(getPuppetContext(run.node('n2').state).disk).toEqual({ kept: 'new' })
-    expect(types(run.seen('n2'))).toEqual(['start', 'hello'])
+    expect(run.seenTypes('n2')).toEqual(['start', 'hello'])
     expect(run.events('start').filter((event) => event.again)).toMatchObject([{ node: 'n2', at: 30_000 }])
   })
 
@@ -108,7 +107,7 @@ describe('wipe', () => {
   test('restarts a running node immediately with an empty disk', () => {
     const run = runPuppets([{ atMs: 5, do: 'wipe', node: 'n2' }], withDisk({ kept: 'x' }))
     expect(run.node('n2', 5).state).toMatchObject({ up: 'up', context: { disk: undefined } })
-    expect(types(run.seen('n2'))).toEqual(['start'])
+    expect(run.seenTypes('n2')).toEqual(['start'])
     expect(run.node('n2').disk).toBeUndefined()
   })
 
@@ -136,7 +135,7 @@ describe('pause', () => {
       runOnNode(50, 'n1', sendCmd('n2', 'third')),
       { atMs: 100, do: 'resume', node: 'n2' },
     ])
-    expect(types(run.seen('n2'))).toEqual(['start', 'op', 'first', 'bTimeout', 'second', 'aTimeout', 'third'])
+    expect(run.seenTypes('n2')).toEqual(['start', 'op', 'first', 'bTimeout', 'second', 'aTimeout', 'third'])
     expect(
       run
         .seen('n2')
@@ -153,7 +152,7 @@ describe('pause', () => {
       runOnNode(20, 'n1', sendCmd('n2', 'message')),
       { atMs: 100, do: 'resume', node: 'n2' },
     ])
-    expect(types(run.seen('n2'))).toEqual(['start', 'op', 'op', 'message', 'aTimeout'])
+    expect(run.seenTypes('n2')).toEqual(['start', 'op', 'op', 'message', 'aTimeout'])
   })
 
   test('a deferred timer does not fire if an earlier deferred event stops it', () => {
@@ -183,7 +182,7 @@ describe('pause', () => {
       runOnNode(10, 'n1', sendCmd('n2', 'stop')),
       { atMs: 100, do: 'resume', node: 'n2' },
     ])
-    expect(types(run.seen('n2'))).toEqual(['start', 'op', 'aTimeout', 'stop'])
+    expect(run.seenTypes('n2')).toEqual(['start', 'op', 'aTimeout', 'stop'])
   })
 
   test('a paused node handles nothing, but its clock keeps running', () => {
@@ -191,7 +190,7 @@ describe('pause', () => {
     const view = run.node('n2', 50)
     expect(view).toMatchObject({ state: { up: 'paused' }, deferredCount: 1, clock: { mono: 50_000 } })
     expect(run.worldAt(50).inFlight).toEqual([])
-    expect(types(run.seen('n2'))).toEqual(['start'])
+    expect(run.seenTypes('n2')).toEqual(['start'])
   })
 
   test('a crash discards the deferred events', () => {
@@ -203,7 +202,7 @@ describe('pause', () => {
       { atMs: 60, do: 'restart', node: 'n2' },
     ])
     expect(run.losses()).toEqual(['refused:hello@50'])
-    expect(types(run.seen('n2'))).toEqual(['start'])
+    expect(run.seenTypes('n2')).toEqual(['start'])
     expect(run.events('timer')).toEqual([])
   })
 
@@ -218,7 +217,7 @@ describe('pause', () => {
       { atMs: 200, do: 'pause', node: 'n2' },
       { atMs: 210, do: 'resume', node: 'n2' },
     ])
-    expect(types(run.seen('n2'))).toEqual(['start', 'op', 'aTimeout'])
+    expect(run.seenTypes('n2')).toEqual(['start', 'op', 'aTimeout'])
     expect(run.events('timer').map((event) => event.at)).toEqual([100_000])
   })
 
@@ -327,7 +326,7 @@ describe('timeout', () => {
       { at: 20_000, name: 'a', forced: true },
       { at: 70_000, name: 'b', forced: false },
     ])
-    expect(types(run.seen('n1'))).toEqual(['start', 'op', 'aTimeout', 'bTimeout'])
+    expect(run.seenTypes('n1')).toEqual(['start', 'op', 'aTimeout', 'bTimeout'])
   })
 
   test('gives the event the same random value as a normal expiry', () => {

@@ -86,18 +86,13 @@ export class LinkTable {
     return this.snapshot().flatMap(({ from, to, fault }) => (fault ? [{ from, to, fault }] : []))
   }
 
-  /** Clears the faults of the links that match `shouldHeal`. Returns true if any of them had a fault. */
-  heal(shouldHeal: (from: number, to: number) => boolean): boolean {
-    let healed = false
+  /** Clears the faults of the links that match `shouldHeal`. */
+  heal(shouldHeal: (from: number, to: number) => boolean): void {
     this.rows.forEach((row, from) =>
       row.forEach((link, to) => {
-        if (link.fault && shouldHeal(from, to)) {
-          link.fault = null
-          healed = true
-        }
+        if (link.fault && shouldHeal(from, to)) link.fault = null
       }),
     )
-    return healed
   }
 
   private getParams(from: number, to: number, nodes: readonly { readonly planned: PlannedNode }[]): LinkParams {

@@ -95,8 +95,7 @@ export function restartNode(sim: SimulationState, node: NodeRuntime, causeId: nu
 
 /** Adds and starts a node. If the id was used before, the old node's disk, clock and faults are reset. */
 export function addSimNode(sim: SimulationState, planned: PlannedNode, causeId: number): void {
-  const index = sim.indexById.get(planned.id)
-  const node = index === undefined ? createNodeRuntime(sim, planned) : sim.nodeAt(index)
+  const node = sim.findNode(planned.id) ?? createNodeRuntime(sim, planned)
   Object.assign(node, FRESH_NODE, { planned, stepper: getStepper(sim, planned) })
   node.clock = createClock(0, 0)
   node.state = createBootState(sim, node, 'down')

@@ -1,19 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { ScenarioError } from './errors.ts'
 import { interventionKinds } from './interventions.ts'
 import { applyVariant, mergePatch, parseIntervention, parseScenario } from './parse-scenario.ts'
 import { allFieldsScenario } from './testing/all-fields-scenario.ts'
-
-/** Returns the message of the `ScenarioError` that `parse` throws, or `accepted`. */
-function errorMessage(parse: () => unknown): string {
-  try {
-    parse()
-  } catch (error) {
-    if (error instanceof ScenarioError) return error.message
-    throw error
-  }
-  return 'accepted'
-}
+import { errorMessage } from './testing/error-message.ts'
 
 const scenario = allFieldsScenario()
 const node = (fields: object): object => ({ nodes: [{ id: 'n1', ...fields }] })
@@ -268,8 +257,8 @@ describe('applyVariant', () => {
   })
 
   test('lists the available variants if the id is unknown', () => {
-    expect(errorMessage(() => applyVariant(withVariants, 'mended'))).toBe(
-      'variant: found "mended"; expected one of full\'s variants: fixed, wrong',
+    expect(errorMessage(() => applyVariant(withVariants, 'missing'))).toBe(
+      'variant: found "missing"; expected one of full\'s variants: fixed, wrong',
     )
   })
 

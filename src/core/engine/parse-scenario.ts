@@ -4,6 +4,7 @@ import { resolveDisplayNames } from './display-names.ts'
 import { isRecord, formatPath, ScenarioError, formatValue } from './errors.ts'
 import { interventionSchema, type Intervention } from './interventions.ts'
 import { scenarioSchema, type Scenario, type Stop } from './scenario.ts'
+import { omit } from '../../lib/omit.ts'
 
 /** Validates a scenario without its protocol and replaces display names with ids. Throws a `ScenarioError`. */
 export function parseScenario(input: unknown): Scenario {
@@ -87,10 +88,7 @@ function setOwn(record: Record<string, unknown>, key: string, value: unknown): v
   Object.defineProperty(record, key, { value, enumerable: true, configurable: true, writable: true })
 }
 
-export function withoutCaptions(scenario: Scenario): Scenario {
-  const { beats: _, ...rest } = scenario
-  return rest
-}
+export const withoutCaptions = (scenario: Scenario): Scenario => omit(scenario, 'beats')
 
 /** Returns a predicate that tests whether a stop is structurally equal to one of `stops`. */
 export function createStopMatcher(stops: readonly Stop[] = []): (stop: Stop) => boolean {
@@ -99,10 +97,7 @@ export function createStopMatcher(stops: readonly Stop[] = []): (stop: Stop) => 
 }
 
 /** Removes the stops. Used for `Plan.authored`, so that all stops count as written by the user. */
-export function withoutStops(scenario: Scenario): Scenario {
-  const { stops: _, ...rest } = scenario
-  return rest
-}
+export const withoutStops = (scenario: Scenario): Scenario => omit(scenario, 'stops')
 
 /** Removes the lesson and replaces the question with the title, as both may be false for another run. */
 export function withoutLesson(scenario: Scenario): Scenario {

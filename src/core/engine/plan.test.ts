@@ -8,18 +8,9 @@ import { Simulation } from './simulation.ts'
 import { counterProtocol, counterScenario } from './testing/counter-protocol.ts'
 import { allFieldsScenario } from './testing/all-fields-scenario.ts'
 import { unlimitedBudget } from './budget.ts'
+import { errorMessage } from './testing/error-message.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
-
-function errorMessage(create: () => unknown): string {
-  try {
-    create()
-  } catch (error) {
-    if (error instanceof ScenarioError) return error.message
-    throw error
-  }
-  return 'accepted'
-}
 
 const planError = (overrides: object, protocol: Protocol = counterProtocol): string =>
   errorMessage(() => createPlan({ ...counterScenario(), ...overrides }, protocol))

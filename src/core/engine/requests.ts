@@ -126,8 +126,7 @@ export function issueWorkloadRequest(sim: SimulationState, { specIndex, round }:
   const repeats = spec.every !== undefined || spec.poissonPerSecond !== undefined
   if (repeats)
     scheduleRequest(sim, spec, specIndex, round + 1, sim.at + getRequestInterval(sim, spec, specIndex, round + 1))
-  const index = sim.indexById.get(spec.client ?? spec.node ?? '')
-  const node = index === undefined ? undefined : sim.nodeAt(index)
+  const node = sim.findNode(spec.client ?? spec.node ?? '')
   if (!node || node.removed) return
   const takesValue = sim.plan.protocol.operations.some(
     (operation) => operation.op === spec.op && operation.takes.includes('value'),

@@ -30,7 +30,6 @@ import {
 
 /** The scenario format: plain data, defined in `scenarios/` or given as JSON in links and the CLI. */
 
-const shortTextSchema = textSchema
 const longTextSchema = boundedTextSchema(inputLimits.paragraphChars)
 export const logOrders = ['clock', 'request', 'cause'] as const
 const pairSchema = v.strictTuple([numberSchema, numberSchema], 'a pair of numbers')
@@ -52,12 +51,7 @@ const MAX_NODES = inputLimits.headlessNodes
 /** Creates a schema for either a node count or a list of nodes. */
 const nodeListSchema = (min: number) => {
   const expectation = `a whole number from ${min} to ${MAX_NODES}, or a list of so many nodes`
-  const nodeCount = v.pipe(
-    v.number(expectation),
-    v.integer(expectation),
-    v.minValue(min, expectation),
-    v.maxValue(MAX_NODES, expectation),
-  )
+  const nodeCount = integerRangeSchema(min, MAX_NODES, expectation)
   const list = v.pipe(v.array(nodeSchema), v.minLength(min, expectation), v.maxLength(MAX_NODES, expectation))
   return v.lazy((input) => (Array.isArray(input) ? list : nodeCount))
 }
@@ -106,7 +100,7 @@ export const stopSchema = objectSchema({
   when: stopTimeSchema,
   say: longTextSchema,
   ask: v.optional(longTextSchema),
-  options: v.optional(shortListSchema(objectSchema({ say: shortTextSchema, right: v.optional(booleanSchema) }))),
+  options: v.optional(shortListSchema(objectSchema({ say: textSchema, right: v.optional(booleanSchema) }))),
   because: v.optional(longTextSchema),
   /** A speaker note that is never shown to the audience. */
   note: v.optional(longTextSchema),
@@ -123,7 +117,7 @@ const cueFocusSchema = objectSchema({
 /** A one-sentence caption for the authored run. It is shown until the next caption starts. */
 const captionCueSchema = objectSchema({
   atMs: nonNegativeMsSchema,
-  say: shortTextSchema,
+  say: textSchema,
   /** True if the caption reports a violated guarantee. */
   isBroken: v.optional(booleanSchema),
   /** Nodes whose state from this time on is hidden until the user answers the first question. */
@@ -163,7 +157,7 @@ export const stageOptionsSchema = objectSchema({
 })
 
 /** A theoretical or published value to compare with the measured `share` or `mean`. */
-const publishedSchema = objectSchema({ value: numberSchema, says: shortTextSchema })
+const publishedSchema = objectSchema({ value: numberSchema, says: textSchema })
 const overSeedsSchema = objectSchema({
   seeds: integerRangeSchema(1, 1_000_000),
   share: v.optional(pairSchema),
@@ -190,7 +184,7 @@ const metricCostSchema = objectSchema(
 const textCostSchema = objectSchema({ words: longTextSchema })
 const variantSchema = objectSchema({
   id: idSchema,
-  title: shortTextSchema,
+  title: textSchema,
   /** A JSON merge patch (RFC 7396) for the scenario. Arrays are replaced, not merged. */
   patch: recordSchema,
   expect: shortListSchema(expectationSchema),
@@ -261,7 +255,7 @@ const cardSchema = objectSchema({
   /** The ids of prerequisite scenarios. */
   needs: listSchema(idSchema),
   /** The technical terms that the scenario explains. */
-  terms: listSchema(shortTextSchema),
+  terms: listSchema(textSchema),
   /** The ids of course topics, defined in `src/features/library/syllabus.ts`. */
   topics: listSchema(textSchema),
 })
@@ -269,13 +263,13 @@ const cardSchema = objectSchema({
 export const scenarioSchema = objectSchema({
   v: v.literal(1, '1, the version of the format'),
   id: idSchema,
-  title: shortTextSchema,
-  chapter: shortTextSchema,
+  title: textSchema,
+  chapter: textSchema,
   question: longTextSchema,
   sources: listSchema(
     objectSchema({
-      title: shortTextSchema,
-      author: shortTextSchema,
+      title: textSchema,
+      author: textSchema,
       year: numberSchema,
       url: v.optional(v.pipe(longTextSchema, v.url('an address that begins with https://'))),
     }),
@@ -314,7 +308,7 @@ export const scenarioSchema = objectSchema({
   stakes: v.optional(impactMetricSchema),
   lesson: v.optional(
     objectSchema({
-      textbook: v.optional(shortTextSchema),
+      textbook: v.optional(textSchema),
       principle: longTextSchema,
       goal: v.optional(longTextSchema),
       reached: v.optional(goalSpecSchema),

@@ -37,8 +37,7 @@ function numberRangeSchema(min: number, max: number) {
   const expectation = `a number from ${min} to ${max}`
   return v.pipe(v.number(expectation), v.minValue(min, expectation), v.maxValue(max, expectation))
 }
-export function integerRangeSchema(min: number, max: number) {
-  const expectation = `a whole number from ${min} to ${max}`
+export function integerRangeSchema(min: number, max: number, expectation = `a whole number from ${min} to ${max}`) {
   return v.pipe(
     v.number(expectation),
     v.integer(expectation),

@@ -69,6 +69,12 @@ export class SimulationState {
     return node
   }
 
+  /** Returns the node with this id, even if it has been removed. */
+  findNode(id: string): NodeRuntime | undefined {
+    const index = this.indexById.get(id)
+    return index === undefined ? undefined : this.nodes[index]
+  }
+
   indexOf(id: string): number {
     const index = this.indexById.get(id)
     if (index === undefined) throw new RangeError(`no node ${id}`)

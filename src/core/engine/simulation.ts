@@ -13,9 +13,8 @@ import {
   type TimerSlot,
 } from './simulation-state.ts'
 import { createStepLimitError, getStepLimit } from './budget.ts'
-import { createMachineEvent } from './machine-events.ts'
 import { LimitExceededError } from './errors.ts'
-import { deliverMessage, dispatchEvent } from './dispatch.ts'
+import { deliverMessage, dispatchTimer } from './dispatch.ts'
 import type { Intervention } from './interventions.ts'
 import { crashOnBadInput } from './crash.ts'
 import * as lifecycle from './node-lifecycle.ts'
@@ -24,7 +23,7 @@ import type { Plan } from './plan.ts'
 import { releaseHeldMessage } from './message-faults.ts'
 import { issueWorkloadRequest, startNextClientOp, runOperatorCommand, scheduleWorkload } from './requests.ts'
 import { computeChecksum } from './checksum.ts'
-import { postponeEvent, createTimerRandom, getExpiredTimer } from './timers.ts'
+import { postponeEvent, getExpiredTimer } from './timers.ts'
 import type { TraceEvent } from './trace.ts'
 import type { InterventionStatus, OperationRecord, World } from './world.ts'
 import { buildWorld } from './world-snapshot.ts'
@@ -340,26 +339,8 @@ export class Simulation {
   }
 
   private fireTimer(node: NodeRuntime, timer: TimerSlot): void {
-    const { sim } = this
     timer.queued = null
     timer.running = false
-    sim.trace?.push({
-      id: sim.traceCount,
-      at: sim.at,
-      step: sim.steps,
-      cause: timer.cause,
-      kind: 'timer',
-      node: node.planned.id,
-      name: timer.name,
-      forced: false,
-    })
-    const traceId = sim.traceCount++
-    dispatchEvent(
-      sim,
-      node,
-      createMachineEvent(sim, node, createTimerRandom(timer), timer.eventType),
-      timer.eventHash,
-      traceId,
-    )
+    dispatchTimer(this.sim, node, timer, timer.cause, false)
   }
 }

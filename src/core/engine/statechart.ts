@@ -6,7 +6,7 @@ import {
   getDescendantStates,
 } from './statechart/traversal.ts'
 import type { TransitionDef, StateNodeDef } from './statechart/traversal.ts'
-import type { ActionHandler, ActionApi, MachineEffect } from './statechart/machine.ts'
+import type { ActionHandler, ActionApi, MachineEffect, MachineEvent } from './statechart/machine.ts'
 import { ContextDrafts } from './statechart/context-drafts.ts'
 
 /** An atomic state of a statechart (one without child states). */
@@ -36,10 +36,6 @@ export interface Stepper<C> {
   getLeaf(value: StateValue): LeafState
   /** Handles one event. An unchanged leaf or context keeps its identity. Handler errors propagate. */
   step(state: MachineState<C>, event: MachineEvent): StepResult<C>
-}
-
-interface MachineEvent {
-  readonly type: string
 }
 
 interface GuardArgs {

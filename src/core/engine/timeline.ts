@@ -5,6 +5,7 @@ import { Simulation, type SimulationSnapshot } from './simulation.ts'
 import type { TraceEvent } from './trace.ts'
 import type { World } from './world.ts'
 import { extendBudget } from './budget.ts'
+import { partitionPoint } from '../../lib/lists.ts'
 
 /** A point in a run: the time `at`, after `step` engine steps. */
 export interface Moment {
@@ -78,14 +79,8 @@ export class Timeline {
 
   /** Returns the last moment at or before `at`, clamped to the frontier. */
   momentAt(at: Micros): Moment {
-    let low = 0
-    let high = this.stepTimes.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((this.stepTimes[middle] as Micros) <= at) low = middle + 1
-      else high = middle
-    }
-    return { at: Math.max(0, Math.min(at, this.head.at)), step: low }
+    const step = partitionPoint(this.stepTimes, (time) => time <= at)
+    return { at: Math.max(0, Math.min(at, this.head.at)), step }
   }
 
   /** Returns the moment just after a step, clamped to the frontier. Step 0 is the start of the run. */
@@ -211,14 +206,7 @@ export class Timeline {
   }
 
   private findCheckpoint(predicate: (snapshot: SimulationSnapshot) => boolean): SimulationSnapshot | undefined {
-    let low = 0
-    let high = this.checkpoints.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (predicate(this.checkpoints[middle] as SimulationSnapshot)) low = middle + 1
-      else high = middle
-    }
-    return this.checkpoints[low - 1]
+    return this.checkpoints[partitionPoint(this.checkpoints, predicate) - 1]
   }
 }
 

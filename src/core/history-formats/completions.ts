@@ -1,11 +1,9 @@
 import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
-import { getEdnMapEntries, getEdnName } from './edn-value.ts'
+import { getEdnMapEntries, getEdnName, isSameValue } from './edn-value.ts'
 import { isCounterUpdate } from './operation-names.ts'
 import { buildImportNote } from './import-notes.ts'
 import { completionMismatchError, type DraftOp } from './raw-operation.ts'
-
-const isSame = (a: Value, b: Value): boolean => toCanonicalEdn(a) === toCanonicalEdn(b)
 
 const isAcknowledgement = (value: Value): boolean =>
   value === null || value === true || /^(?:ok|done|success|\w+_ok)$/i.test(getEdnName(value) ?? '')
@@ -27,14 +25,14 @@ export function interpretCompletions(ops: readonly DraftOp[]): {
     if (raw.outcome !== 'ok' || does === 'txn') return draft
     if (does === 'echo') return { ...draft, output: getEchoPayload(output) }
     if (does === 'read' || does === 'dequeue' || does === 'generate') {
-      if (input !== null && !isSame(input, output)) ignoredArguments.push(draft)
+      if (input !== null && !isSameValue(input, output)) ignoredArguments.push(draft)
       return draft
     }
     const isLock = does === 'acquire' || does === 'release'
     if (output === false && (does === 'cas' || isLock)) return draft
     const done = { ...draft, output: does === 'cas' ? true : null }
     if (isLock && input !== null) ignoredArguments.push(draft)
-    if (isSame(raw.input, output)) return done
+    if (isSameValue(raw.input, output)) return done
     const lacksInput = input === null && raw.f !== 'delete' && !isLock
     if (isAcknowledgement(output) && !(lacksInput && output === true)) {
       // After a write of "a", "ok" could also be a conflicting value, so add a note.

@@ -79,3 +79,8 @@ function parseLiteral(
   const source = { name: 'a value', text: getEdnLiteralText(value) ?? '', firstLine: 1 }
   return { form: source.text.startsWith(prefix) ? new EdnReader(source).next() : undefined, source }
 }
+
+export const isSameValue = (a: Value, b: Value): boolean => toCanonicalEdn(a) === toCanonicalEdn(b)
+
+/** Returns the value if it is a list, and an empty list otherwise. */
+export const toList = (value: Value | undefined): readonly Value[] => (Array.isArray(value) ? value : [])

@@ -4,19 +4,14 @@ import { ednLiteral } from '../checkers/edn-literals.ts'
 import { EdnReader, readEdnForms } from './edn.ts'
 import { ednFormToValue } from './edn-value.ts'
 import { HistoryError } from './error.ts'
+import { catchHistoryError } from './testing/history-helpers.ts'
 
 const toSource = (text: string) => ({ name: 'mine.edn', text, firstLine: 1 })
 const read = (text: string) => {
   const source = toSource(text)
   return ednFormToValue(new EdnReader(source).next(), source)
 }
-const parseError = (text: string): string => {
-  try {
-    return `none, but ${[...readEdnForms(toSource(text), 'edn')].length} forms`
-  } catch (error) {
-    return (error as Error).message
-  }
-}
+const parseError = (text: string): string => catchHistoryError(() => [...readEdnForms(toSource(text), 'edn')])
 
 describe('EDN forms', () => {
   test.each([

@@ -1,15 +1,15 @@
 import { getSourceLocation, type SourceLocation, type SourceText } from './source.ts'
+import { truncate } from '../../lib/truncate.ts'
 
 const MAX_EXCERPT_LENGTH = 400
-const truncate = (text: string): string =>
-  text.length > MAX_EXCERPT_LENGTH ? `${text.slice(0, MAX_EXCERPT_LENGTH)}…` : text
+const excerpt = (text: string): string => truncate(text, MAX_EXCERPT_LENGTH)
 
 /** A parse error in a history file. The message gives the location, what was found and what was expected. */
 export class HistoryError extends Error {
   override readonly name = 'HistoryError'
 
   constructor(file: string, { line, column }: SourceLocation, found: string, expected: string) {
-    super(`${file}, line ${line}, column ${column}: ${truncate(found)}; expected ${truncate(expected)}`)
+    super(`${file}, line ${line}, column ${column}: ${excerpt(found)}; expected ${excerpt(expected)}`)
   }
 }
 

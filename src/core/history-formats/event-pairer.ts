@@ -1,7 +1,7 @@
 import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Outcome, Value } from '../engine/protocol.ts'
 import { interpretCompletions } from './completions.ts'
-import { getEdnName } from './edn-value.ts'
+import { getEdnName, isSameValue } from './edn-value.ts'
 import { completionMismatchError, type DraftOp, type DraftFaultBand, type RawOp } from './raw-operation.ts'
 import { isNemesisEvent, type JepsenEvent } from './jepsen-event.ts'
 import { historyErrorAt, type HistoryError } from './error.ts'
@@ -102,9 +102,7 @@ export class EventPairer {
     const { process, f, key, source, at } = event
     if (process === undefined) {
       // Match equal invocations in FIFO order. Any other order would add real-time constraints.
-      const candidates = this.anonymous.filter(
-        (candidate) => candidate.f === f && toCanonicalEdn(candidate.key) === toCanonicalEdn(key),
-      )
+      const candidates = this.anonymous.filter((candidate) => candidate.f === f && isSameValue(candidate.key, key))
       const match = candidates.find((candidate) => matchesInvocation(event.value, candidate.value))
       const invocation = match ?? (event.type === 'ok' ? undefined : candidates[0])
       if (invocation) this.anonymous.splice(this.anonymous.indexOf(invocation), 1)
@@ -222,7 +220,7 @@ function buildOp(invocation: JepsenEvent, completion?: JepsenEvent): RawOp {
       time: { unit: 'us', start: time, ...(definite?.time !== undefined && { end: definite.time }) },
     }),
   }
-  if (completion && completion.key !== null && toCanonicalEdn(completion.key) !== toCanonicalEdn(op.key))
+  if (completion && completion.key !== null && !isSameValue(completion.key, op.key))
     throw completionMismatchError(op, `the key ${toCanonicalEdn(completion.key)}`, `the key ${toCanonicalEdn(op.key)}`)
   // The steps of an :ok completion are compared later, once the model is known.
   if (completion && outcome !== 'ok' && looksLikeTxn(value) && looksLikeTxn(completion.value))

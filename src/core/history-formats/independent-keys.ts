@@ -1,7 +1,7 @@
 import { groupBy } from '../../lib/lists.ts'
 import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
-import { getEdnMapEntries, getEdnName } from './edn-value.ts'
+import { getEdnMapEntries, getEdnName, isSameValue } from './edn-value.ts'
 import { getOpKindByName } from './operation-names.ts'
 import { buildImportNote } from './import-notes.ts'
 import { completionMismatchError, type RawOp } from './raw-operation.ts'
@@ -100,7 +100,7 @@ function hasKeyInValue(op: RawOp, writtenKeys: ReadonlySet<string>): boolean | u
   if (takesNoArgument(op)) {
     if (splitKey(op.input, false)) return keyed.value === null
     // Some clients copy a read's result into its invocation, and a lock may be called with a token.
-    const isCopy = toCanonicalEdn(op.input) === toCanonicalEdn(op.output) && !writtenKeys.has(toCanonicalEdn(keyed.key))
+    const isCopy = isSameValue(op.input, op.output) && !writtenKeys.has(toCanonicalEdn(keyed.key))
     return kind === 'read' && op.outcome === 'ok' && !isCopy ? true : undefined
   }
   if (kind !== 'cas') return undefined
@@ -118,9 +118,7 @@ export function extractIndependentKeys(rawOps: readonly RawOp[]): {
   readonly notes: readonly string[]
 } {
   // An operation with a key field may repeat that key in its value.
-  const candidates = rawOps.filter(
-    (op) => op.key === null || toCanonicalEdn(splitInput(op)?.key ?? null) === toCanonicalEdn(op.key),
-  )
+  const candidates = rawOps.filter((op) => op.key === null || isSameValue(splitInput(op)?.key ?? null, op.key))
   const writes = candidates.flatMap((op) => (takesNoArgument(op) ? [] : (splitInput(op) ?? [])))
   const writtenKeys = new Set(writes.map(({ key }) => toCanonicalEdn(key)))
   const evidence = candidates.map((op) => hasKeyInValue(op, writtenKeys))
@@ -157,8 +155,7 @@ function readsWithoutKeyInResult(rawOps: readonly RawOp[]): ReadonlySet<RawOp> {
       kindOf(op) === 'add' ||
       (kindOf(op) !== 'cas' && splitKey(splitInput(op)?.value ?? null, false)),
   )
-  const repeatsKey = (op: RawOp) =>
-    toCanonicalEdn(splitKey(op.output, false)?.key ?? null) === toCanonicalEdn(splitInput(op)?.key ?? null)
+  const repeatsKey = (op: RawOp) => isSameValue(splitKey(op.output, false)?.key ?? null, splitInput(op)?.key ?? null)
   return new Set(
     hasPairValues && !reads.every(repeatsKey)
       ? reads.filter((op) => kindOf(op) === 'read' || kindOf(op) === 'dequeue')
@@ -169,13 +166,13 @@ function readsWithoutKeyInResult(rawOps: readonly RawOp[]): ReadonlySet<RawOp> {
 function extractKey(op: RawOp, isResultBare: boolean): RawOp {
   const invoked = splitInput(op)
   const completed = isResultBare ? undefined : splitKey(op.output, kindOf(op) === 'cas')
-  if (invoked && completed && toCanonicalEdn(invoked.key) !== toCanonicalEdn(completed.key))
+  if (invoked && completed && !isSameValue(invoked.key, completed.key))
     throw completionMismatchError(
       op,
       `the key ${toCanonicalEdn(completed.key)}`,
       `the key ${toCanonicalEdn(invoked.key)}`,
     )
-  const repeatsInput = kindOf(op) !== 'read' && toCanonicalEdn(op.input) === toCanonicalEdn(op.output)
+  const repeatsInput = kindOf(op) !== 'read' && isSameValue(op.input, op.output)
   const output = completed ? completed.value : repeatsInput ? null : op.output
   return { ...op, key: (invoked ?? completed)?.key ?? null, input: invoked?.value ?? null, output }
 }

@@ -3,7 +3,7 @@ import { isPlainString, toJsonWithEdn } from '../checkers/edn-literals.ts'
 import { inferFinalReads } from '../checkers/maelstrom/counter.ts'
 import type { Value } from '../engine/protocol.ts'
 import type { DraftOp } from './raw-operation.ts'
-import { isListOrSet, getEdnName } from './edn-value.ts'
+import { isListOrSet, getEdnName, toList } from './edn-value.ts'
 import { isCounterUpdate } from './operation-names.ts'
 import type { TxnStepKind } from './txn-steps.ts'
 
@@ -109,8 +109,6 @@ function inferTxnModel(steps: readonly Value[]): ModelName {
   const isKnossos = names.size > 0 && [...names].every((name) => name === 'read' || name === 'write')
   return isKnossos ? 'multi-register' : 'rw-register'
 }
-
-const toList = (value: Value): readonly Value[] => (Array.isArray(value) ? value : [])
 
 /** Returns the operation's kind under `model`. In set models, write, add and broadcast all mean insert. */
 export function getOpKindInModel({ does }: DraftOp, model: ModelName): OpKind {

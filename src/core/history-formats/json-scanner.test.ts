@@ -1,14 +1,10 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseJsonSource } from './json-scanner.ts'
+import { catchHistoryError } from './testing/history-helpers.ts'
 
-const parseError = (text: string): string => {
-  try {
-    return `none: ${JSON.stringify(parseJsonSource({ name: 'mine.json', text, firstLine: 1 }))}`
-  } catch (error) {
-    return (error as Error).message.replace('this is not JSON: ', '')
-  }
-}
+const parseError = (text: string): string =>
+  catchHistoryError(() => parseJsonSource({ name: 'mine.json', text, firstLine: 1 })).replace('this is not JSON: ', '')
 
 test.each([
   ['', 'mine.json, line 1, column 1: found the end of the file; expected a value'],

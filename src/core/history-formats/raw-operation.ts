@@ -4,6 +4,7 @@ import type { Outcome, Value } from '../engine/protocol.ts'
 import { historyErrorAt, type HistoryError } from './error.ts'
 import { findJsonOffset, type JsonPath } from './json-scanner.ts'
 import type { SourceText } from './source.ts'
+import { truncate } from '../../lib/truncate.ts'
 
 /** An operation as recorded in a history file, before its kind is determined. */
 export interface RawOp {
@@ -73,8 +74,8 @@ export const completionMismatchError = (op: RawOp, found: string, expected: stri
   historyErrorAtOp(
     op.completion ?? op,
     'out',
-    `found a completion with ${truncate(found)}, which does not match its invocation ${describeInvocationTime({ when: op.location })}`,
-    truncate(expected),
+    `found a completion with ${truncate(found, MAX_VALUE_LENGTH)}, which does not match its invocation ${describeInvocationTime({ when: op.location })}`,
+    truncate(expected, MAX_VALUE_LENGTH),
   )
 
-const truncate = (text: string): string => (text.length > 200 ? `${text.slice(0, 200)}…` : text)
+const MAX_VALUE_LENGTH = 200

@@ -12,6 +12,7 @@ import { classifyOps } from './classify-operations.ts'
 import { describeIgnoredFields } from './import-notes.ts'
 import type { RawHistory } from './raw-history.ts'
 import { splitSourceLines, type SourceText } from './source.ts'
+import { truncate } from '../../lib/truncate.ts'
 
 const expectations = ['ok', 'illegal', 'unknown'] as const
 
@@ -233,7 +234,4 @@ const oneOf =
   (json: unknown): T | undefined =>
     names.find((name) => name === json)
 
-function formatJson(json: unknown): string {
-  const text = JSON.stringify(json) ?? 'nothing'
-  return text.length > 40 ? `${text.slice(0, 40)}…` : text
-}
+const formatJson = (json: unknown): string => truncate(JSON.stringify(json) ?? 'nothing', 40)

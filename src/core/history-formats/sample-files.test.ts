@@ -5,16 +5,13 @@ import { testCases } from '../../testing/test-cases.ts'
 import { fixturePath, testDataPath } from '../../testing/test-data.ts'
 import type { Call } from '../checkers/history.ts'
 import { readHistories } from './read-history.ts'
+import { importSingleHistory } from './testing/history-helpers.ts'
 
 const fixture = (id: string) => ({ id, path: fixturePath(id) })
 const external = (name: string) => ({ id: basename(name), path: testDataPath(`linearizability/${name}`) })
 
 const read = (path: string) => readHistories(readFileSync(path, 'utf8'), basename(path))
-const readOne = (path: string) => {
-  const [first, ...rest] = read(path)
-  if (!first || rest.length > 0) throw new Error(`${path} holds ${rest.length + 1} histories`)
-  return first
-}
+const readOne = (path: string) => importSingleHistory(readFileSync(path, 'utf8'), basename(path))
 
 /** Drops keys and failed operations: the JSON file records why a cas failed, but the log does not. */
 const comparable = (calls: readonly Call[]) =>

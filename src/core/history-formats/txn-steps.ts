@@ -1,7 +1,7 @@
 import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
 import { matchesRowPredicate, parseRowPredicate } from '../engine/row-predicate.ts'
-import { getEdnName } from './edn-value.ts'
+import { getEdnName, toList } from './edn-value.ts'
 import { completionMismatchError, type RawOp } from './raw-operation.ts'
 
 export type TxnStepKind = 'read' | 'write' | 'append' | 'select'
@@ -62,7 +62,7 @@ function parseRows(query: Value, value: Value, nameKey: KeyNamer): Value | undef
   if (predicate === undefined || (value !== null && !Array.isArray(value))) return undefined
   if (value === null) return null
   const rows = (value as readonly Value[]).map((row) => {
-    const [key = null, rowValue = null, ...extra] = Array.isArray(row) ? (row as readonly Value[]) : []
+    const [key = null, rowValue = null, ...extra] = toList(row)
     return key === null || extra.length > 0 || !matchesRowPredicate(predicate, rowValue)
       ? undefined
       : [nameKey(key), rowValue]
@@ -70,8 +70,6 @@ function parseRows(query: Value, value: Value, nameKey: KeyNamer): Value | undef
   const keys = new Set(rows.map((row) => row?.[0]))
   return rows.every((row) => row !== undefined) && keys.size === rows.length ? rows : undefined
 }
-
-const toList = (value: Value | undefined): readonly Value[] => (Array.isArray(value) ? value : [])
 
 export const getTxnKeys = (steps: Value): readonly Value[] =>
   toList(steps).flatMap((step) => {

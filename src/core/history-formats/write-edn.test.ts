@@ -6,11 +6,10 @@ import { buildRunHistory } from '../checkers/run-to-history.ts'
 import { FakeRun } from '../checkers/testing/fake-run.ts'
 import { callTemplates, buildRandomHistory, type CallTemplate } from '../checkers/testing/random-history.ts'
 import type { Call, History, InitialValue } from '../checkers/history.ts'
-import type { HistoryOptions } from './build-history.ts'
 import type { Value } from '../engine/protocol.ts'
-import { readHistories } from './read-history.ts'
 import { isValidJepsenCounter, isValidToKnossos, type KnossosModel } from './testing/jepsen-oracle.ts'
 import { writeEdnHistory } from './write-edn.ts'
+import { readSingleHistory } from './testing/history-helpers.ts'
 
 /** Checks exported EDN with a reimplementation of the target tool, and then by importing it again. */
 
@@ -49,12 +48,6 @@ const initials: Partial<Record<KnossosModel, readonly InitialValue[]>> = {
 }
 
 const draws = fc.array(fc.nat(), { minLength: 6, maxLength: 13 })
-const reread = (text: string, options: HistoryOptions = {}): History => {
-  const [first] = readHistories(text, 'export.edn', options)
-  if (!first) throw new Error('nothing was read')
-  return first.history
-}
-
 describe.each(Object.entries(templatesByModel))('EDN export of a %s history', (name, kinds) => {
   const model = name as KnossosModel
   test.each([[['x']], [['x', 'y']]])('keeps its verdict in Knossos and after reimport, with keys %j', (keys) => {
@@ -69,7 +62,7 @@ describe.each(Object.entries(templatesByModel))('EDN export of a %s history', (n
         expect(isValidToKnossos(text, model, hasManyKeys)).toBe(holds)
         // The set model cannot be inferred from reads alone.
         const options = history.calls.some(({ does }) => does !== 'read') ? {} : { model }
-        expect(checkLinearizability(reread(text, options)).holds).toBe(holds)
+        expect(checkLinearizability(readSingleHistory(text, options)).holds).toBe(holds)
         verdicts.add(holds === true)
       }),
       { numRuns: 100 },
@@ -105,7 +98,7 @@ test.each(['list-append', 'rw-register'] as const)(
         const history = buildRandomHistory(choices, kinds, { model, initial })
         const anomalies = (input: History) => checkIsolation(input).anomalies.map(({ type }) => type)
         fc.pre(history.calls.length > 0)
-        expect(anomalies(reread(writeEdnHistory(history), { model, initial }))).toEqual(anomalies(history))
+        expect(anomalies(readSingleHistory(writeEdnHistory(history), { model, initial }))).toEqual(anomalies(history))
       }),
     )
   },
@@ -119,7 +112,7 @@ test("an exported counter keeps its verdict, and passes Jepsen's checker if line
       const text = writeEdnHistory(history)
       const { holds } = checkLinearizability(history)
       expect(isValidJepsenCounter(text) || holds === false).toBe(true)
-      expect(checkLinearizability(reread(text, { model: 'counter' })).holds).toBe(holds)
+      expect(checkLinearizability(readSingleHistory(text, { model: 'counter' })).holds).toBe(holds)
     }),
     { numRuns: 200 },
   )

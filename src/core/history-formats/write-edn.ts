@@ -15,6 +15,7 @@ import {
   type LinearizabilityProblem,
 } from '../checkers/linearizability/problem.ts'
 import type { Value } from '../engine/protocol.ts'
+import { toList } from './edn-value.ts'
 
 /**
  * Formats a history as a Jepsen EDN vector with one event per line. Knossos can check register, cas-register,
@@ -161,8 +162,6 @@ function stepName(kind: Value | undefined, isKnossos: boolean): string {
   if (kind === 'read') return isKnossos ? 'read' : 'r'
   return isKnossos ? 'write' : 'w'
 }
-
-const toList = (value: Value): readonly Value[] => (Array.isArray(value) ? value : [])
 
 /** Returns writes that set the initial value before all other calls. Elle's models need none. */
 function getInitialWrites({ model, initial, calls }: History): readonly Call[] {

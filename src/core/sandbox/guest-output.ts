@@ -46,7 +46,7 @@ function parseJson(text: string, depth = 0): unknown {
   try {
     value = JSON.parse(text)
   } catch {
-    throw new GuestError(GARBLED_OUTPUT_MESSAGE)
+    throwGarbled()
   }
   if (isTooDeep(value, depth)) throw new GuestError(limitMessages.depth)
   return value
@@ -59,7 +59,7 @@ function isTooDeep(value: unknown, depth: number): boolean {
 
 function validate<T>(schema: v.GenericSchema<unknown, T>, value: unknown): T {
   const result = v.safeParse(schema, value, { abortEarly: true })
-  if (!result.success) throw new GuestError(GARBLED_OUTPUT_MESSAGE)
+  if (!result.success) throwGarbled()
   return result.output
 }
 
@@ -120,7 +120,7 @@ const toData = ({ value }: DecodedValue, depth: number): unknown =>
   typeof value === 'string' ? parseJson(value, depth) : value
 
 function diffFields(current: unknown, unreadFlags: unknown, { data: old, texts }: PreviousProgramData): FieldChanges {
-  if (!isRecord(current) || !isRecord(unreadFlags)) throw new GuestError(GARBLED_OUTPUT_MESSAGE)
+  if (!isRecord(current) || !isRecord(unreadFlags)) throwGarbled()
   const names = Object.keys(current)
   const changed = new Map<string, { value: unknown; text: string }>()
   const unread = new Set<string>()
@@ -144,13 +144,13 @@ export function parseHandlerResult(
 ): HandlerResult {
   assertNoException(returned)
   const last = outputs.at(-1)
-  if (returned !== 'done' || !last) throw new GuestError(GARBLED_OUTPUT_MESSAGE)
+  if (returned !== 'done' || !last) throwGarbled()
   const emitted = outputs.slice(0, -1)
   if (sumDecodedLengths(emitted) > sandboxLimits.dataLength) throw new GuestError(limitMessages.effects)
   if (last.length > 2 * sandboxLimits.dataLength) throw new GuestError(limitMessages.data)
   const effects = emitted.map((output) => parseProgramEffect(toData(output, 1)) ?? throwGarbled())
   const memory = toData(last, -2)
-  if (!Array.isArray(memory)) throw new GuestError(GARBLED_OUTPUT_MESSAGE)
+  if (!Array.isArray(memory)) throwGarbled()
   return { state: diffFields(memory[0], memory[2], state), disk: diffFields(memory[1], memory[3], disk), effects }
 }
 

@@ -14,7 +14,7 @@ export interface ActionApi {
   emit(effects: readonly MachineEffect[]): void
 }
 
-interface MachineEvent {
+export interface MachineEvent {
   readonly type: string
 }
 

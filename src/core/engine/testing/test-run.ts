@@ -52,6 +52,10 @@ export class TestRun {
     return getPuppetContext(this.node(id, ms).state).seen
   }
 
+  seenTypes(id: string): readonly string[] {
+    return this.seen(id).map((event) => event.type)
+  }
+
   /** Returns the delivered messages in order, as `type@ms`, optionally for one receiver only. */
   arrivals(node?: string): readonly string[] {
     return this.events('deliver')

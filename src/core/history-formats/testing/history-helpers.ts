@@ -4,19 +4,27 @@ import type { HistoryOptions } from '../build-history.ts'
 import { HistoryError } from '../error.ts'
 import { readHistories } from '../read-history.ts'
 
-export const readSingleHistory = (text: string, options: HistoryOptions = {}): History => {
-  const [first, ...rest] = readHistories(text, 'mine', options)
-  if (!first || rest.length > 0) throw new Error(`expected one history, found ${rest.length + 1}`)
-  return first.history
+/** Reads a file that must contain exactly one history. */
+export function importSingleHistory(text: string, fileName: string, options: HistoryOptions = {}) {
+  const [first, ...rest] = readHistories(text, fileName, options)
+  if (!first || rest.length > 0) throw new Error(`expected one history in ${fileName}, found ${rest.length + 1}`)
+  return first
 }
 
-export const getParseError = (text: string, options: HistoryOptions = {}): string => {
+export const readSingleHistory = (text: string, options: HistoryOptions = {}): History =>
+  importSingleHistory(text, 'mine', options).history
+
+/** Returns the message of the `HistoryError` that `parse` throws, or describes what happened instead. */
+export function catchHistoryError(parse: () => unknown): string {
   try {
-    return `none: ${JSON.stringify(readSingleHistory(text, options))}`
+    return `none: ${JSON.stringify(parse())}`
   } catch (error) {
     return error instanceof HistoryError ? error.message : `no HistoryError: ${String(error)}`
   }
 }
+
+export const getParseError = (text: string, options: HistoryOptions = {}): string =>
+  catchHistoryError(() => readSingleHistory(text, options))
 
 export const summarizeCall = ({ process, does, key, input, output, outcome }: Call) => [
   process,
@@ -41,9 +49,7 @@ export function sequentialEdn(...operations: readonly string[]): string {
 
 /** Parses and checks a text that contains one history, as the CLI and the UI do. */
 export function checkHistoryText(text: string, options: HistoryOptions = {}) {
-  const [first, ...rest] = readHistories(text, 'mine', options)
-  if (!first || rest.length > 0) throw new Error(`expected one history, found ${rest.length + 1}`)
-  const { history, assumed, notes = [] } = first
+  const { history, assumed, notes = [] } = importSingleHistory(text, 'mine', options)
   const checkOptions = { isInitialAssumed: assumed.initial === true, isModelAssumed: assumed.model !== undefined }
   return { ...checkHistory(history, checkOptions), model: history.model, notes }
 }
