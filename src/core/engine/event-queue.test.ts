@@ -40,7 +40,7 @@ describe('EventQueue', () => {
       fc.property(fc.array(operation, { maxLength: 120 }), (operations) => {
         let queue = new EventQueue<QueueEntry>()
         let model: readonly QueueEntry[] = []
-        const results: [ours: unknown, theirs: unknown][] = []
+        const results: [actual: unknown, expected: unknown][] = []
         for (const [seq, op] of operations.entries()) {
           switch (op.do) {
             case 'push':

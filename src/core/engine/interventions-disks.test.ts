@@ -18,11 +18,11 @@ import {
   onEventCmd,
 } from './testing/puppet-protocol.ts'
 
-const withDisk = (kept: string): object => ({ nodes: [{ id: 'n1' }, { id: 'n2', disk: { kept } }] })
+const withDisk = (data: string): object => ({ nodes: [{ id: 'n1' }, { id: 'n2', disk: { data } }] })
 
 const fillDisk = { atMs: 5, do: 'diskFull', node: 'n2', on: true } as const
 const freeDisk = (atMs: number) => ({ atMs, do: 'diskFull', node: 'n2', on: false }) as const
-const write = [sendCmd('n1', 'before'), persistCmd({ kept: 'new' }), sendCmd('n1', 'after'), startTimerCmd('a', 5)]
+const write = [sendCmd('n1', 'before'), persistCmd({ data: 'new' }), sendCmd('n1', 'after'), startTimerCmd('a', 5)]
 
 describe('`diskFull` discards a step that writes', () => {
   test("drops the step's effects and state, and crashes the node until it is restarted", () => {
@@ -31,11 +31,11 @@ describe('`diskFull` discards a step that writes', () => {
       withDisk('old'),
     )
     const { state, disk } = run.node('n2', 40)
-    expect([state.up, getPuppetContext(state).seen, disk]).toEqual(['down', [], { kept: 'old' }])
+    expect([state.up, getPuppetContext(state).seen, disk]).toEqual(['down', [], { data: 'old' }])
     expect(['send', 'timer', 'persist'].flatMap((kind) => run.events(kind as 'send'))).toEqual([])
     expect(run.notes()).toEqual(['outOfDisk n2@10'])
     expect(run.node('n2').state.up).toBe('up')
-    expect(getPuppetContext(run.node('n2').state).disk).toEqual({ kept: 'old' })
+    expect(getPuppetContext(run.node('n2').state).disk).toEqual({ data: 'old' })
   })
 
   test('reducers see only the crash, not the discarded step', () => {
@@ -55,7 +55,7 @@ describe('`diskFull` discards a step that writes', () => {
     const run = runPuppets([
       fillDisk,
       { atMs: 5, do: 'pause', node: 'n2' },
-      runOnNode(6, 'n1', sendCmd('n2', 'first', [persistCmd({ kept: 'new' })]), sendCmd('n2', 'second')),
+      runOnNode(6, 'n1', sendCmd('n2', 'first', [persistCmd({ data: 'new' })]), sendCmd('n2', 'second')),
       { atMs: 50, do: 'resume', node: 'n2' },
     ])
     expect([run.arrivals('n2'), run.losses()]).toEqual([['first@50'], ['refused:second@50']])
@@ -64,7 +64,7 @@ describe('`diskFull` discards a step that writes', () => {
   test('a client that fails to persist ends its operation as `unknown`', () => {
     const run = runPuppets([
       { ...fillDisk, node: 'c1' },
-      runOnClient(10, 'c1', persistCmd({ kept: 'new' }), replyCmd('c1@10', 'ok')),
+      runOnClient(10, 'c1', persistCmd({ data: 'new' }), replyCmd('c1@10', 'ok')),
     ])
     expect([run.node('c1').state.up, run.outcomes()]).toEqual(['down', ['unknown@0']])
   })
@@ -74,9 +74,9 @@ describe('`diskFull` discards a step that writes', () => {
       fillDisk,
       runOnNode(8, 'n2', sendCmd('n1', 'x')),
       freeDisk(9),
-      runOnNode(10, 'n2', persistCmd({ kept: 'new' })),
+      runOnNode(10, 'n2', persistCmd({ data: 'new' })),
     ])
-    expect([run.arrivals(), run.node('n2').disk]).toEqual([['x@18'], { kept: 'new' }])
+    expect([run.arrivals(), run.node('n2').disk]).toEqual([['x@18'], { data: 'new' }])
   })
 
   test('replay from a checkpoint matches an uninterrupted run', () => {
@@ -108,18 +108,18 @@ describe('`diskFull` with `whenDiskIsFull: refuse`', () => {
     const run = runRefusing([fillDisk, runOnNode(10, 'n2', ...write), runOnNode(20, 'n2', sendCmd('n1', 'x'))])
     expect(run.seen('n2').map(({ type, mono }) => `${type}@${mono / 1000}`)).toEqual(['start@0', 'op@20'])
     expect([run.arrivals(), run.notes()]).toEqual([['x@30'], ['notStored n2@10']])
-    expect(run.node('n2').disk).toEqual({ kept: 'old' })
+    expect(run.node('n2').disk).toEqual({ data: 'old' })
   })
 
   test('retries an expired timer every 100 ms, even if its duration is 0', () => {
-    const persistOnTimeout = onEventCmd('aTimeout', persistCmd({ kept: 'new' }))
+    const persistOnTimeout = onEventCmd('aTimeout', persistCmd({ data: 'new' }))
     const run = runRefusing([fillDisk, runOnNode(10, 'n2', persistOnTimeout, startTimerCmd('a', 0)), freeDisk(250)])
     expect(run.events('timer').map(({ at }) => at / 1000)).toEqual([10, 110, 210, 310])
-    expect(run.node('n2').disk).toEqual({ kept: 'new' })
+    expect(run.node('n2').disk).toEqual({ data: 'new' })
   })
 
   test('crashes a node that cannot persist its `start` step', () => {
-    const nodes = [{ id: 'n1' }, { id: 'n2', disk: { told: [persistCmd({ told: [persistCmd({})] })] } }]
+    const nodes = [{ id: 'n1' }, { id: 'n2', disk: { commands: [persistCmd({ commands: [persistCmd({})] })] } }]
     const script: readonly Intervention[] = [
       { atMs: 4, do: 'crash', node: 'n2' },
       fillDisk,
@@ -133,35 +133,35 @@ describe('`diskFull` with `whenDiskIsFull: refuse`', () => {
 describe('`noFsync`', () => {
   test('a crash reverts to the last synced disk, even after the fault has ended', () => {
     const script = [
-      runOnNode(10, 'n2', persistCmd({ kept: 'synced' })),
+      runOnNode(10, 'n2', persistCmd({ data: 'synced' })),
       { atMs: 15, do: 'noFsync', node: 'n2', on: true } as const,
-      runOnNode(20, 'n2', persistCmd({ kept: 'lost' })),
+      runOnNode(20, 'n2', persistCmd({ data: 'lost' })),
       { atMs: 30, do: 'crash', node: 'n2' } as const,
       { atMs: 40, do: 'restart', node: 'n2' } as const,
     ]
-    expect(getPuppetContext(runPuppets(script).node('n2').state).disk).toEqual({ kept: 'synced' })
+    expect(getPuppetContext(runPuppets(script).node('n2').state).disk).toEqual({ data: 'synced' })
     const faultEnded = runPuppets([
       ...script.slice(0, 3),
       { atMs: 25, do: 'noFsync', node: 'n2', on: false },
       ...script.slice(3),
     ])
-    expect(getPuppetContext(faultEnded.node('n2').state).disk).toEqual({ kept: 'synced' })
+    expect(getPuppetContext(faultEnded.node('n2').state).disk).toEqual({ data: 'synced' })
   })
 
   test('the next synced write makes earlier writes durable', () => {
     const run = runPuppets([
       { atMs: 5, do: 'noFsync', node: 'n2', on: true },
-      runOnNode(10, 'n2', persistCmd({ kept: 'one' })),
+      runOnNode(10, 'n2', persistCmd({ data: 'one' })),
       { atMs: 15, do: 'noFsync', node: 'n2', on: false },
-      runOnNode(20, 'n2', persistCmd({ kept: 'one and two' })),
+      runOnNode(20, 'n2', persistCmd({ data: 'one and two' })),
       { atMs: 30, do: 'crash', node: 'n2' },
     ])
-    expect(getPuppetContext(run.node('n2').state).disk).toEqual({ kept: 'one and two' })
+    expect(getPuppetContext(run.node('n2').state).disk).toEqual({ data: 'one and two' })
   })
 })
 
 test('`persist` is durable before later sends of the same step leave', () => {
-  const run = runPuppets([runOnNode(10, 'n2', persistCmd({ kept: 'new' }), sendCmd('n1', 'done'))])
+  const run = runPuppets([runOnNode(10, 'n2', persistCmd({ data: 'new' }), sendCmd('n1', 'done'))])
   const [persisted] = run.events('persist')
   const [sent] = run.events('send')
   expect(persisted?.id).toBeLessThan(sent?.id ?? -1)

@@ -89,7 +89,7 @@ describe("`add` and `remove` change the set of nodes, not the protocol's members
         { atMs: 10, do: 'remove', node: 'n2' },
         { atMs: 20, do: 'add', node: 'n2' },
       ],
-      { nodes: [{ id: 'n1' }, { id: 'n2', disk: { kept: 'x' } }, { id: 'n3' }] },
+      { nodes: [{ id: 'n1' }, { id: 'n2', disk: { data: 'x' } }, { id: 'n3' }] },
     )
     expect(run.node('n2')).toMatchObject({
       state: { up: 'up', context: { disk: undefined } },

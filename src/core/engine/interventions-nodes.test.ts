@@ -59,15 +59,15 @@ describe('crash', () => {
   test('a restarted node keeps its disk and loses its memory', () => {
     const run = runPuppets(
       [
-        runOnNode(10, 'n2', onEventCmd('hello', sendCmd('n1', 'hi')), persistCmd({ kept: 'new' })),
+        runOnNode(10, 'n2', onEventCmd('hello', sendCmd('n1', 'hi')), persistCmd({ data: 'new' })),
         { atMs: 20, do: 'crash', node: 'n2' },
         { atMs: 30, do: 'restart', node: 'n2' },
         runOnNode(40, 'n1', sendCmd('n2', 'hello')),
       ],
-      withDisk({ kept: 'old' }),
+      withDisk({ data: 'old' }),
     )
-    expect(getPuppetContext(run.node('n2', 9).state).disk).toEqual({ kept: 'old' })
-    expect(getPuppetContext(run.node('n2').state).disk).toEqual({ kept: 'new' })
+    expect(getPuppetContext(run.node('n2', 9).state).disk).toEqual({ data: 'old' })
+    expect(getPuppetContext(run.node('n2').state).disk).toEqual({ data: 'new' })
     expect(run.seenTypes('n2')).toEqual(['start', 'hello'])
     expect(run.events('start').filter((event) => event.again)).toMatchObject([{ node: 'n2', at: 30_000 }])
   })
@@ -75,9 +75,9 @@ describe('crash', () => {
   test('a crashed node is inactive and shows the state that it would boot with', () => {
     const run = runPuppets(
       [{ atMs: 5, do: 'crash', node: 'n2' }],
-      withDisk({ kept: 'x', told: [startTimerCmd('a', 10)] }),
+      withDisk({ data: 'x', commands: [startTimerCmd('a', 10)] }),
     )
-    expect(run.node('n2', 6).state).toMatchObject({ up: 'down', context: { disk: { kept: 'x' }, seen: [] } })
+    expect(run.node('n2', 6).state).toMatchObject({ up: 'down', context: { disk: { data: 'x' }, seen: [] } })
     expect(run.events('timer')).toEqual([])
   })
 
@@ -105,7 +105,7 @@ describe('crash', () => {
 
 describe('wipe', () => {
   test('restarts a running node immediately with an empty disk', () => {
-    const run = runPuppets([{ atMs: 5, do: 'wipe', node: 'n2' }], withDisk({ kept: 'x' }))
+    const run = runPuppets([{ atMs: 5, do: 'wipe', node: 'n2' }], withDisk({ data: 'x' }))
     expect(run.node('n2', 5).state).toMatchObject({ up: 'up', context: { disk: undefined } })
     expect(run.seenTypes('n2')).toEqual(['start'])
     expect(run.node('n2').disk).toBeUndefined()
@@ -118,7 +118,7 @@ describe('wipe', () => {
         { atMs: 6, do: 'wipe', node: 'n2' },
         { atMs: 9, do: 'restart', node: 'n2' },
       ],
-      withDisk({ kept: 'x' }),
+      withDisk({ data: 'x' }),
     )
     expect(run.node('n2', 8).state.up).toBe('down')
     expect(getPuppetContext(run.node('n2').state).disk).toBeUndefined()

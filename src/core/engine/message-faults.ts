@@ -87,7 +87,7 @@ export function applyMessageFault(
       sim.heldMessages = [...sim.heldMessages, held]
       if (intervention.forMs !== undefined) {
         const until = sim.at + msToMicros(intervention.forMs)
-        sim.eventQueue.push(new ScheduledEvent(until, sim.seq++, 'letGo', envelope.to, envelope.sendId, envelope))
+        sim.eventQueue.push(new ScheduledEvent(until, sim.seq++, 'release', envelope.to, envelope.sendId, envelope))
       }
       return null
     }
@@ -134,7 +134,7 @@ export function releaseHeldMessage(sim: SimulationState, held: HeldMessage): voi
 /** Removes the hold and cancels its `forMs` release, which must not end a later hold of the same message. */
 function removeHold(sim: SimulationState, held: HeldMessage): void {
   sim.heldMessages = sim.heldMessages.filter((other) => other !== held)
-  sim.eventQueue.remove((event) => event.kind === 'letGo' && event.cause === held.event.cause)
+  sim.eventQueue.remove((event) => event.kind === 'release' && event.cause === held.event.cause)
 }
 
 /** Applies a JSON merge patch to the message, but keeps its `type`. */

@@ -116,7 +116,7 @@ function scheduleRequest(sim: SimulationState, spec: OpSpec, specIndex: number, 
   const repeats = spec.every !== undefined || spec.poissonPerSecond !== undefined
   const until = spec.untilMs === undefined ? sim.plan.endsAt : Math.round(spec.untilMs * 1000)
   if (repeats && at >= until) return
-  sim.eventQueue.push(new ScheduledEvent(at, sim.seq++, 'ask', 0, -1, null, null, { specIndex, round }))
+  sim.eventQueue.push(new ScheduledEvent(at, sim.seq++, 'workload', 0, -1, null, null, { specIndex, round }))
 }
 
 /** Issues a workload request and schedules its next repetition. Repeated values default to 1, 2, 3, … */

@@ -123,8 +123,8 @@ export interface Partition {
   readonly path: PartitionPath | undefined
 }
 
-/** `ask` issues a workload request and `letGo` releases a held message. The other kinds are handled by a node. */
-export type ScheduledEventKind = 'start' | 'message' | 'timer' | 'op' | 'nextOp' | 'ask' | 'letGo'
+/** `workload` issues a request and `release` ends a message's hold. The other kinds are handled by a node. */
+export type ScheduledEventKind = 'start' | 'message' | 'timer' | 'op' | 'nextOp' | 'workload' | 'release'
 
 /** An entry in the event queue. All kinds share one class, so that the heap code stays monomorphic. */
 export class ScheduledEvent {
@@ -135,7 +135,7 @@ export class ScheduledEvent {
   readonly cause: number
   readonly envelope: Envelope | null
   readonly timer: string | null
-  /** The operator command of an `op` event, or the workload position of an `ask` event. */
+  /** The operator command of an `op` event, or the workload position of a `workload` event. */
   readonly request: Op | WorkloadCursor | null
   /** True if a slow node has already delayed this event. */
   readonly slowed: boolean

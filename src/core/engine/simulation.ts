@@ -301,7 +301,7 @@ export class Simulation {
       case 'message':
         if (event.envelope) deliverMessage(sim, node, event, event.envelope)
         return true
-      case 'ask':
+      case 'workload':
         issueWorkloadRequest(sim, event.request as WorkloadCursor)
         return true
       case 'op':
@@ -313,7 +313,7 @@ export class Simulation {
       case 'start':
         lifecycle.startNode(sim, node, event.cause)
         return true
-      case 'letGo': {
+      case 'release': {
         const held = sim.heldMessages.find((other) => other.event.cause === event.cause)
         if (held) releaseHeldMessage(sim, held)
         return true
@@ -328,7 +328,7 @@ export class Simulation {
     const isPaused = up === 'paused'
     const isBusy = up === 'up' && !event.slowed && (node.slowUs > 0 || node.busyUntil > sim.at)
     if (!isPaused && !isBusy) return false
-    if (event.kind === 'ask' || event.kind === 'letGo' || event.envelope?.loss) return false
+    if (event.kind === 'workload' || event.kind === 'release' || event.envelope?.loss) return false
     if (isPaused) {
       node.deferred.push(event)
     } else {

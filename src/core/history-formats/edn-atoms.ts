@@ -5,7 +5,7 @@ export type EdnAtom =
   | { readonly kind: 'atom'; readonly value: string | number | boolean | null }
   | { readonly kind: 'keyword' | 'symbol'; readonly name: string }
   /** Invalid EDN, possibly valid Clojure. Reported as an error only if its value is needed. */
-  | { readonly kind: 'strange'; readonly expected: string }
+  | { readonly kind: 'invalid'; readonly expected: string }
 
 const constants = new Map<string, boolean | null>([
   ['nil', null],
@@ -25,11 +25,11 @@ export function parseEdnAtom(text: string, notation: 'edn' | 'json'): EdnAtom {
   if (text.startsWith(':')) {
     // `::foo` means `:my.namespace/foo`, but the file does not record the namespace.
     const name = text.slice(text[1] === ':' ? 2 : 1)
-    return name === '' ? { kind: 'strange', expected: 'a form' } : { kind: 'keyword', name }
+    return name === '' ? { kind: 'invalid', expected: 'a form' } : { kind: 'keyword', name }
   }
   if (!/^[+-]?\d/.test(text)) return { kind: 'symbol', name: text }
   const value = parseNumber(text, notation)
-  return value === undefined ? { kind: 'strange', expected: 'a form' } : { kind: 'atom', value }
+  return value === undefined ? { kind: 'invalid', expected: 'a form' } : { kind: 'atom', value }
 }
 
 /** Parses a number. In EDN, `1`, `1.0` and `1M` stay distinct, as in Clojure. JSON has only one number type. */

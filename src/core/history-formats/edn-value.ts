@@ -40,7 +40,7 @@ export function ednFormToValue(form: EdnForm | undefined, source: SourceText): V
       const text = textOf(form.form)
       return ednLiteral(`#${form.tag}${form.tag === '' ? '' : ' '}${form.tag === 'uuid' ? text.toLowerCase() : text}`)
     }
-    case 'strange':
+    case 'invalid':
       throw historyErrorAt(source, form.at, `found ${quoteTextAt(source.text, form.at)}`, form.expected)
   }
 }

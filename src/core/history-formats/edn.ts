@@ -146,7 +146,7 @@ export class EdnReader {
     // `#:jepsen{:type :ok}` is a namespaced map, and `#"a+"` is a regular expression.
     const isTag = /^#(?::|[A-Za-z])/.test(tag)
     if (!isTag && !(tag === '#' && /["(]/.test(text[this.offset] ?? '')))
-      return { at, kind: 'strange', expected: 'a set, a tag or a discarded form' }
+      return { at, kind: 'invalid', expected: 'a set, a tag or a discarded form' }
     const form = this.next(depth + 1)
     if (!form) throw this.unexpectedEnd(`a form for the tag ${tag}`)
     return { at, kind: 'tagged', tag: tag.slice(1), form }
@@ -164,7 +164,7 @@ export class EdnReader {
     this.offset = end + 1
     const value = unescapeEdnString(text.slice(start, end))
     return value === undefined
-      ? { kind: 'strange', expected: 'a text with escapes that EDN knows' }
+      ? { kind: 'invalid', expected: 'a text with escapes that EDN knows' }
       : { kind: 'atom', value: escapeEdnString(value) }
   }
 
@@ -173,7 +173,7 @@ export class EdnReader {
     // Always consume the first character, which may be a delimiter, as in `\(`.
     this.offset += 2
     const value = parseEdnCharacter(this.source.text.slice(at + 1, this.offset) + this.consume(this.patterns.atom))
-    if (value === undefined) return { kind: 'strange', expected: 'a character' }
+    if (value === undefined) return { kind: 'invalid', expected: 'a character' }
     const name = /\w/.test(value) ? value : `u${value.charCodeAt(0).toString(16).padStart(4, '0')}`
     return { kind: 'atom', value: ednLiteral(`\\${name}`) }
   }

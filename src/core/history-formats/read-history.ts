@@ -98,19 +98,19 @@ function looksLikeHistory(source: SourceText): boolean {
   if (format === 'edn') return hasJepsenLines(source) || startsWithJepsenOp(source)
   // Many other JSON files have a field named "type", such as package.json.
   if (format === 'json') return /"type"\s*:\s*":?(?:invoke|ok|fail|info)"/.test(source.text)
-  return format !== 'paired' || findFirstJsonField(source.text, ['ops', 'call']) !== undefined
+  return format !== 'faultline' || findFirstJsonField(source.text, ['ops', 'call']) !== undefined
 }
 
 const getFileName = ({ name }: SourceText): string => name.split(/[/\\]/).at(-1) ?? name
 
 function parseFile(source: SourceText, id: string): readonly RawHistory[] {
   const format = detectFormat(source)
-  if (format === 'paired') return readJsonHistories(source, id)
+  if (format === 'faultline') return readJsonHistories(source, id)
   if (format === 'porcupine') return [{ ...readPorcupine([source], id), hasLineNumbers: true }]
   return [{ id, ...readEvents(source, format), hasLineNumbers: true }]
 }
 
-type Format = 'paired' | 'porcupine' | 'json' | 'edn' | 'log'
+type Format = 'faultline' | 'porcupine' | 'json' | 'edn' | 'log'
 
 /** Detects the format from the overall structure of the file, since a single line can be misleading. */
 function detectFormat(source: SourceText): Format {
@@ -123,7 +123,13 @@ function detectFormat(source: SourceText): Format {
   throw historyErrorAt(source, start, ...describeUnknownFormat(text, start))
 }
 
-const formatByField = { ops: 'paired', call: 'paired', type: 'json', Call: 'porcupine', Kind: 'porcupine' } as const
+const formatByField = {
+  ops: 'faultline',
+  call: 'faultline',
+  type: 'json',
+  Call: 'porcupine',
+  Kind: 'porcupine',
+} as const
 
 function detectJsonFormat(text: string): Format {
   const names = Object.keys(formatByField) as readonly (keyof typeof formatByField)[]
@@ -145,7 +151,7 @@ function describeUnknownFormat(text: string, start: number): readonly [found: st
 
 function readEvents(
   source: SourceText,
-  format: Exclude<Format, 'paired' | 'porcupine'>,
+  format: Exclude<Format, 'faultline' | 'porcupine'>,
 ): ReturnType<typeof readJepsenLog> {
   if (format === 'log') return readJepsenLog(source)
   try {

@@ -126,7 +126,7 @@ const aliases = {
 } as const
 
 /** The numeric operation codes of Porcupine's tests and the MIT 6.5840 labs. */
-const opCodes = { ofKeys: ['get', 'put', 'append'], ofOne: ['read', 'write', 'cas'] } as const
+const opCodes = { keyValue: ['get', 'put', 'append'], register: ['read', 'write', 'cas'] } as const
 
 /** Parses an operation's input and output. Throws `HistoryError` if its function cannot be determined. */
 function parseContent(operation: PorcupineOp): OpContent {
@@ -157,7 +157,7 @@ const getFunctionField = (request: GoFields): unknown =>
 
 function parseFunction(request: GoFields): string | undefined {
   const field = getFunctionField(request)
-  if (typeof field === 'number') return opCodes['key' in request ? 'ofKeys' : 'ofOne'][field]
+  if (typeof field === 'number') return opCodes['key' in request ? 'keyValue' : 'register'][field]
   if (typeof field === 'boolean') return field ? 'read' : 'write'
   if (typeof field === 'string') return normalizeOpName(field)
   // The function may be a boolean flag, as in `{"Put": true, "Key": …}`.

@@ -1,6 +1,6 @@
 /*
- * What a program stands in: version 1 of the interface. This runs inside QuickJS, and is no wall: a program can change whatever it finds
- * here. It is undone after each event (`machine.ts`), and what comes out is believed only once it is checked (`answer.ts`).
+ * The program API, version 1. Runs inside QuickJS and is not a security boundary: a program can modify anything here.
+ * The VM is reset after each event (`quickjs-vm.ts`), and all output is validated by the host (`guest-output.ts`).
  */
 ;(() => {
   'use strict'
@@ -9,23 +9,23 @@
   const { isArray } = Array
   const Failure = Error
 
-  /** The program as a function; what its top has declared; how its `state` and `disk` are reached. */
+  /** The compiled program, its top-level declarations, and the accessor for its `state` and `disk`. */
   let program, declared, memory
   let event
   let isAtTop = false
-  /** The ways out (`Outside` in `machine.ts`). `give` says whether it could take the value as it is. */
+  /** Host functions (`VmHost` in `quickjs-vm.ts`). `give` returns false if the value is not plain data. */
   let fetch, give
-  /** The node's clock and the event's draw are asked for when they are first needed. */
+  /** The node's clock and the event's random seed are fetched lazily. */
   let moment
   const present = () => (moment ??= fetch(-1))
-  /** So are `me` and `peers`: a handler that needs neither is played once for all servers that are alike. */
+  /** `me` and `peers` are lazy too, so that nodes can share the cached result of a handler that reads neither. */
   let seat
   for (const name of ['me', 'peers']) {
     const get = () => (seat ??= fetch(-2))[name]
     const set = (value) => ((seat ??= fetch(-2))[name] = value)
     defineProperty(globalThis, name, { get, set })
   }
-  /** From the first value on that is not plain; and in a program that may inherit a `toJSON`, which JSON alone heeds. */
+  /** Output falls back to JSON after the first non-plain value, or if the program mentions `toJSON`. */
   let needsJson = false
   function hand(value) {
     if (!needsJson && give(value)) return
@@ -39,7 +39,7 @@
   }
   const here = () => new Failure().stack
 
-  /** The two calls that led to `word`, of which one may be the interpreter's own. Each further one would cost as much as a message. */
+  /** Captures two stack frames above `word` (one may be native). Each extra frame costs as much fuel as a message. */
   const { captureStackTrace, stackTraceLimit } = Failure
   function callersOf(word) {
     const found = {}
@@ -49,7 +49,7 @@
     return found.stack
   }
 
-  // ------------------------------------------------------------- the language
+  // ---------------------------------------------------------------------------------------- built-ins
 
   function refuseAsData(kind, is, instead) {
     const value = () => fail(`state, disk and messages are plain data: ${instead} instead of ${is}`)
@@ -60,7 +60,7 @@
   refuseAsData(Promise, 'a promise', 'keep what was asked')
   refuseAsData(Function, 'a function', 'keep its name')
 
-  // Mulberry32, seeded by the event, so that a replay draws the same.
+  // Mulberry32, seeded per event, so that replays are deterministic.
   Math.random = () => {
     const seed = (present().seed = (moment.seed + 0x6d2b79f5) | 0)
     let t = Math.imul(seed ^ (seed >>> 15), 1 | seed)
@@ -68,7 +68,7 @@
     return ((t ^ (t >>> 14)) >>> 0) / 4294967296
   }
 
-  // The only clock is that of its own node, which may be wrong.
+  // `Date` reads the node's own clock, which may be skewed.
   const Calendar = Date
   const now = () => present().wallMs
   function NodeDate(...given) {
@@ -81,13 +81,13 @@
 
   for (const name of ['queueMicrotask', 'Atomics', 'SharedArrayBuffer']) delete globalThis[name]
 
-  // Chains of these call each other past the interpreter's own limit: the host's stack would end first, at another depth each time.
+  // Chained iterator helpers bypass the interpreter's stack limit and would overflow the host's stack nondeterministically.
   for (const name of ['drop', 'take', 'map', 'filter', 'flatMap']) delete Iterator.prototype[name]
   for (const name of ['from', 'concat', 'zip', 'zipKeyed']) delete Iterator[name]
 
-  // ------------------------------------------------------------- the interface
+  // -------------------------------------------------------------------------------------- program API
 
-  /** Between servers these names stand for other messages than between a client and a server. */
+  /** Prefixes message types that are reserved for the client protocol. */
   const typeOf = (name) =>
     name === 'request' || name === 'response' || name === 'redirect' || name === 'op' ? `peer-${name}` : name
 
@@ -99,7 +99,7 @@
     declared[kind][kind === 'on' ? typeOf(name) : name] = { ...entry, stack: event.isRead ? here() : '' }
   }
 
-  /** A wish is a list, which is quicker to hand out than an object: see `wishes.ts`. */
+  /** Emits an effect as an array, which is cheaper to output than an object. See `effects.ts`. */
   function ask(wish) {
     if (isAtTop) fail('only a handler can do that: it must not stand at the top of the program')
     hand(wish)
@@ -138,12 +138,12 @@
       if (!isAtTop && !declared.on[type]) fail(`nobody hears '${name}': there is no on('${name}', …)`)
       if (to === undefined || to === null || to.length === 0) return
       const message = { ...fields }
-      // A message that is passed on under another name loses nothing.
+      // Overwriting `type` loses nothing when a message is forwarded.
       const losesType = message.type !== undefined && !(typeof message.type === 'string' && declared.on[message.type])
       message.type = type
       ask(['send', callersOf('send'), to, message, losesType])
     },
-    // What is not there is null for whoever asked.
+    // An explicit `undefined` reaches the client as null.
     reply: (request, ...given) => answer('reply', request, given.length > 0 && { value: given[0] ?? null }),
     refuse: (request, leader) => answer('refuse', request, { leader }),
     start(timer, ms, mostMs = ms) {
@@ -161,7 +161,7 @@
     note: (text) => ask(['note', String(text)]),
   }
 
-  // ------------------------------------------------------------- state and disk
+  // -------------------------------------------------------------------------------------- state and disk
 
   const isObject = (value) => typeof value === 'object' && value !== null
 
@@ -171,7 +171,7 @@
     Object.values(value).forEach(freeze)
   }
 
-  /** The large fields of `state` and `disk`, which are read when they are asked for. */
+  /** The large fields of `state` and `disk`, which are fetched lazily on first access. */
   const large = []
 
   function putOff(data, name) {
@@ -194,7 +194,7 @@
     if (!isObject(data) || isArray(data)) fail(`${what} must be an object: ${what} = { … }`)
   }
 
-  /** Its fields alone. The names of those that nobody has asked for are added to `unread`, and 0 stands for their values. */
+  /** Returns the data to output. Large fields that were never read are added to `unread` and replaced with 0. */
   function closed(what, data, given, from, to, unread) {
     checkData(what, data)
     if (data !== given || from === to) return needsJson ? { ...data } : data
@@ -208,13 +208,13 @@
     return plain
   }
 
-  /** A copy of what the top has made. That itself is frozen: whoever has kept a part of it learns that changing it is in vain. */
+  /** Copies the initial `state` or `disk`. The original is frozen, so that mutating a leftover reference to it throws. */
   function firstOf(what, data) {
     checkData(what, data)
     return parse(stringify({ ...data }))
   }
 
-  // ------------------------------------------------------------- what is asked of it
+  // --------------------------------------------------------------------------------------- entry points
 
   function runTop({ most }) {
     const none = () => create(null)
@@ -236,7 +236,7 @@
       fail('a handler cannot wait (async): send, and go on when the answer comes')
   }
 
-  /** Its wishes are handed out one by one, and then what it remembers. */
+  /** Handles one event. Outputs each effect in order, and then the new `state` and `disk`. */
   function handle(input) {
     const { 0: happening, 1: state, 2: stateLarge, 3: disk, 4: diskLarge, 5: top } = parse(input)
     event = happening
@@ -287,11 +287,11 @@
     }
   }
 
-  // How often each loop has turned, in the order in which they began: see `loops.ts`.
+  // Iteration counts by line, in the order in which the loops started. See `infinite-loops.ts`.
   const turns = new Map()
   const turn = (line) => turns.set(line, (turns.get(line) ?? 0) + 1)
 
-  /** Logs hold requests. QuickJS builds an object faster while others are alive that have its first field, its first two, and so on. */
+  /** Keeps the object shapes of a request alive. QuickJS builds an object faster if each prefix of its shape exists. */
   const shapes = ['id', 'op', 'key', 'value', 'client'].map((_, i, names) =>
     Object.fromEntries(names.slice(0, i + 1).map((name) => [name, 0])),
   )

@@ -10,8 +10,8 @@ import type { ActionHandler } from '../statechart/machine.ts'
 /** A command for a puppet node: an engine effect, a handler for later events, or a change of role. */
 export type PuppetCommand =
   | EngineEffect
-  | { readonly type: 'when'; readonly on: string; readonly commands: readonly PuppetCommand[] }
-  | { readonly type: 'look'; readonly view: Pick<View, 'kind' | 'epoch'> }
+  | { readonly type: 'onEvent'; readonly on: string; readonly commands: readonly PuppetCommand[] }
+  | { readonly type: 'setRole'; readonly view: Pick<View, 'kind' | 'epoch'> }
 
 /** An event that a puppet node handled, without its `config`. */
 export interface HandledEvent extends Omit<EventContext, 'config' | 'random'> {
@@ -36,8 +36,8 @@ interface PuppetContext {
 
 /** A puppet node's disk: a stored string, and commands that run on every start. */
 export interface PuppetDisk {
-  readonly kept?: string | undefined
-  readonly told?: readonly PuppetCommand[] | undefined
+  readonly data?: string | undefined
+  readonly commands?: readonly PuppetCommand[] | undefined
 }
 
 type PuppetEvent = EventContext & {
@@ -49,7 +49,7 @@ type PuppetEvent = EventContext & {
 
 function getCommands({ type, message, op }: PuppetEvent, { handlers, disk }: PuppetContext): readonly PuppetCommand[] {
   if (op) return JSON.parse(String(op.value ?? '[]')) as PuppetCommand[]
-  if (type === 'start') return disk?.told ?? []
+  if (type === 'start') return disk?.commands ?? []
   return handlers[type] ?? message?.commands ?? []
 }
 
@@ -67,8 +67,8 @@ const act: ActionHandler = (context, event, api) => {
   let { view } = context as PuppetContext
   const effects: EngineEffect[] = []
   for (const command of getCommands(event as PuppetEvent, context as PuppetContext)) {
-    if (command.type === 'when') handlers[command.on] = command.commands
-    else if (command.type === 'look') view = command.view
+    if (command.type === 'onEvent') handlers[command.on] = command.commands
+    else if (command.type === 'setRole') view = command.view
     else effects.push(command)
   }
   api.emit(effects)
@@ -96,7 +96,7 @@ const role = {
     handlers: {},
     view: { kind: 'other' },
   }),
-  disk: () => v.strictObject({ kept: v.optional(v.string()), told: v.optional(v.array(v.any())) }),
+  disk: () => v.strictObject({ data: v.optional(v.string()), commands: v.optional(v.array(v.any())) }),
 }
 
 export const getPuppetContext = (node: NodeState): PuppetContext => node.context as PuppetContext
@@ -183,11 +183,11 @@ export const replyCmd = (id: string, outcome: 'ok' | 'failed' | 'unknown', value
 })
 export const noteCmd = (name: string): PuppetCommand => ({ type: 'note', params: { note: name } })
 export const onEventCmd = (on: string, ...commands: readonly PuppetCommand[]): PuppetCommand => ({
-  type: 'when',
+  type: 'onEvent',
   on,
   commands,
 })
 export const setRoleCmd = (kind: View['kind'], epoch?: number): PuppetCommand => ({
-  type: 'look',
+  type: 'setRole',
   view: { kind, ...(epoch !== undefined && { epoch }) },
 })
