@@ -163,7 +163,7 @@ describe('acked-writes-survive', () => {
     const inFlight = [{ type: 'request', id: 'w3' }]
     expect(run.verdict(CHECK, { ...input, inFlight })).toMatchObject({
       holds: null,
-      why: /1 operation still open/,
+      why: expect.stringMatching(/1 operation still open/),
     })
     expect(run.verdict(CHECK, input)).toMatchObject({ holds: true })
   })
@@ -173,7 +173,7 @@ describe('acked-writes-survive', () => {
     run.setCopies(4500, 'n2', [fakeCopy('w1'), fakeCopy('w2')])
     expect(run.verdict(CHECK, run.inputAt(5000))).toMatchObject({
       holds: null,
-      why: /a disk changed at 4500 ms/,
+      why: expect.stringMatching(/a disk changed at 4500 ms/),
     })
     expect(run.verdict(CHECK, run.inputAt(5500))).toMatchObject({ holds: true })
   })
@@ -183,7 +183,7 @@ describe('acked-writes-survive', () => {
     run.setCopies(4500, 'n2', [fakeCopy('w1')])
     expect(run.verdict(CHECK, run.inputAt(5000))).toMatchObject({
       holds: null,
-      why: /a disk changed at 4500 ms/,
+      why: expect.stringMatching(/a disk changed at 4500 ms/),
     })
   })
 })

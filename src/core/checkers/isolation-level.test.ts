@@ -66,7 +66,7 @@ describe('isolation level checkers', () => {
     expect(satisfiedLevels(run)).toEqual(['read-uncommitted', 'read-committed', 'snapshot-isolation'])
     expect(run.verdict('serializable', run.inputAt(9000))).toMatchObject({
       at: 31_000,
-      why: /^Write skew: /,
+      why: expect.stringMatching(/^Write skew: /),
       evidence: { operations: ['T2', 'T1'], trace: 4 },
     })
   })

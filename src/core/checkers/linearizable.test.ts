@@ -70,12 +70,15 @@ describe('linearizable', () => {
     run.addOperation({ id: 'w1', op: 'write', value: 1, from: 0, to: 10 })
     run.addOperation({ id: 'w2', op: 'append', value: 2, from: 20, to: 30 })
     run.addOperation({ id: 'r1', op: 'read', from: 40, to: 50, response: 1 })
-    expect(getVerdict(run)).toMatchObject({ holds: null, why: /a register and a list/ })
+    expect(getVerdict(run)).toMatchObject({ holds: null, why: expect.stringMatching(/a register and a list/) })
 
     const preloaded = new FakeRun(['n1'], { ...fakeProtocol, replica: () => [fakeCopy('old')] })
     preloaded.addOperation({ id: 'a1', value: 'new', from: 0, to: 10 })
     preloaded.addOperation({ id: 'r1', op: 'read', from: 40, to: 50, response: ['old', 'new'] })
-    expect(getVerdict(preloaded)).toMatchObject({ holds: null, why: /on a disk when the run began/ })
+    expect(getVerdict(preloaded)).toMatchObject({
+      holds: null,
+      why: expect.stringMatching(/on a disk when the run began/),
+    })
   })
 
   it("infers a preloaded register's initial value from the first read", () => {

@@ -86,7 +86,7 @@ describe('replicas-converge', () => {
     const run = runWithLogs(['w1'], [])
     expect(run.verdict(CHECK, run.inputAt(END - 1, END)).holds).toBe(null)
     run.addOperation({ id: 'w3', value: 3, from: 50 })
-    expect(getVerdict(run)).toMatchObject({ holds: null, why: /1 operation still open/ })
+    expect(getVerdict(run)).toMatchObject({ holds: null, why: expect.stringMatching(/1 operation still open/) })
   })
 
   it('is undecided during a partition, unless only one server is running', () => {

@@ -51,7 +51,7 @@ describe('sequential', () => {
     const operations = [...fakeProtocol.operations, txn]
     const run = new FakeRun(['n1'], { ...fakeProtocol, operations })
     run.addOperation({ id: 't1', op: 'txn', value: [['r', 'x', null]], from: 0, to: 10, response: [['r', 'x', 1]] })
-    expect(getVerdict(run)).toMatchObject({ holds: null, why: /isolation/ })
+    expect(getVerdict(run)).toMatchObject({ holds: null, why: expect.stringMatching(/isolation/) })
   })
 
   it('allows reading initial data', () => {

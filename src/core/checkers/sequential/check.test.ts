@@ -175,7 +175,10 @@ describe('checkSequentialConsistency', () => {
       Array.from({ length: 8 }, (_, i) => clientCalls(`p${i}`).cas('x', [(7 * i) % 8, (7 * i + 1) % 8])),
       { model: 'cas-register', initial: { value: 0 } },
     )
-    expect(checkSequentialConsistency(many, 5)).toMatchObject({ holds: null, why: /5 configurations/ })
+    expect(checkSequentialConsistency(many, 5)).toMatchObject({
+      holds: null,
+      why: expect.stringMatching(/5 configurations/),
+    })
   })
 })
 

@@ -222,7 +222,10 @@ describe('§3.3 Writes Follow Reads', () => {
       ben.appends('l', 'answer!'),
       chi.reads('l', ['answer!', 'question?']),
     ])
-    expect(checkWritesFollowReads(history)).toMatchObject({ holds: false, why: /stands before question\?/ })
+    expect(checkWritesFollowReads(history)).toMatchObject({
+      holds: false,
+      why: expect.stringMatching(/stands before question\?/),
+    })
   })
 
   it('checks a set for missing elements, but not for order', () => {
@@ -257,7 +260,10 @@ describe('§3.4 Monotonic Writes', () => {
 
   it('rejects a session’s second write before its first', () => {
     const history = buildTestHistory([ana.appends('l', 1), ana.appends('l', 2), ben.reads('l', [2, 1])])
-    expect(checkMonotonicWrites(history)).toMatchObject({ holds: false, why: /stands before the append of 1/ })
+    expect(checkMonotonicWrites(history)).toMatchObject({
+      holds: false,
+      why: expect.stringMatching(/stands before the append of 1/),
+    })
   })
 
   it('rejects a set that loses the first write after showing both', () => {
