@@ -1,12 +1,12 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { ReplicaEntry, Reducer, Metric, Protocol } from '../engine/protocol.ts'
+import type { ReplicaEntry, Reducer, Metric, Protocol, Micros } from '../engine/protocol.ts'
 import { getReadabilityReducer } from '../engine/program-readability.ts'
 import { createFastRoleReducer, getRoleReducer, type RoleReducer } from '../engine/role-history.ts'
 import type { Scenario } from '../engine/scenario.ts'
 import type { CheckInput } from './checker.ts'
-import { getWriteDurability, type DurabilityByWrite } from './write-status.ts'
+import { getWriteDurability, type DurabilityByWrite, type WriteDurability } from './write-status.ts'
 import { whyUnreadable } from './missing-data.ts'
-import { createCopyChangeReducer } from './reducers/copy-changes.ts'
+import { createCopyChangeReducer, type CopyChangeLog } from './reducers/copy-changes.ts'
 import { createDuplicatesReducer, type DuplicateEffects } from './reducers/duplicate-effects.ts'
 import { createVersionOrderReducer, type InstalledVersions } from './reducers/installed-versions.ts'
 import { lastServerMessageReducer } from './reducers/last-message.ts'
@@ -14,8 +14,7 @@ import { getLogReducer } from './reducers/logs.ts'
 import { createReplicaDiffer } from './reducers/replica-diff.ts'
 import { monitorInvariant, type InvariantMonitorState } from './reducers/invariant-monitor.ts'
 import { createWritersReducer, type ActiveWriters } from './reducers/writers.ts'
-import { withPersistentLosses } from './write-status-after-end.ts'
-import { withLossTimes } from './loss-time.ts'
+import { withLossTimes, type GetDurability } from './loss-time.ts'
 
 /** The reducers that run with a simulation, so that checkers and metrics can be evaluated at any time. */
 export interface CheckerSuite {
@@ -115,4 +114,36 @@ function createInitialDataReducer(protocol: Protocol): Reducer<readonly ReplicaE
     start: (nodes) => nodes.flatMap((node) => protocol.replica(node)),
     step: (initialData) => initialData,
   }
+}
+
+/** Wraps `getDurability` so that a write lost at the planned end stays lost until a server serves it. */
+function withPersistentLosses(getDurability: GetDurability, changeReducer: Reducer<CopyChangeLog>): GetDurability {
+  const durabilityAtEnd = memoizeWeak(getPersistent)
+  return getPersistent
+
+  function getPersistent(input: CheckInput): DurabilityByWrite {
+    const { atPlannedEnd } = input
+    const writes = getDurability(input)
+    if (!atPlannedEnd) return writes
+    const before = durabilityAtEnd(atPlannedEnd)
+    const servedAgain = servedSince(atPlannedEnd.at, input.stateOf(changeReducer))
+    return new Map(
+      [...writes].map(([op, write]) => {
+        const atEnd = before.get(op)
+        return [op, atEnd?.fate === 'lost' && !servedAgain.has(op) ? stillLost(write, atEnd) : write]
+      }),
+    )
+  }
+}
+
+function stillLost(write: WriteDurability, atEnd: WriteDurability): WriteDurability {
+  if (write.fate === 'atRisk') return { ...atEnd, ...write, fate: 'lost' }
+  return write.fate === 'lost' && atEnd.lostAt !== undefined ? { ...write, lostAt: atEnd.lostAt } : write
+}
+
+function servedSince(at: Micros, { latest }: CopyChangeLog): ReadonlySet<string> {
+  const served = new Set<string>()
+  for (let change = latest; change !== undefined && change.event.at > at; change = change.previous)
+    for (const { op } of change.added) served.add(op)
+  return served
 }

@@ -15,10 +15,7 @@ const row = (key: string, value: Value): ReplicaEntry => ({
   state: 'committed',
 })
 
-function createRun(): FakeRun {
-  const run = new FakeRun(['db'], { ...database, replica: ({ context }) => copiesOf(context) })
-  return run
-}
+const createRun = (): FakeRun => new FakeRun(['db'], { ...database, replica: ({ context }) => copiesOf(context) })
 const copiesOf = (context: unknown): readonly ReplicaEntry[] => {
   const { disk } = context as { readonly disk: readonly ReplicaEntry[] }
   return disk.length > 0 ? disk : [row('1', 10), row('2', 20)]

@@ -8,6 +8,7 @@ import { isLevelRuledOut } from './isolation/levels.ts'
 import type { IsolationLevel } from './isolation/levels.ts'
 import type { IsolationResult } from './isolation/result.ts'
 import type { Evidence } from './verdict.ts'
+import { capitalize } from './strings.ts'
 
 /** The isolation levels that databases commonly offer. */
 const levelTitles = {
@@ -69,5 +70,3 @@ function checkLevel(level: IsolationLevel, isolation: IsolationResult, { operati
     evidence,
   }
 }
-
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

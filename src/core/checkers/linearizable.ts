@@ -9,6 +9,7 @@ import { findFirstFailure, checkObjectLinearizability } from './linearizability/
 import type { LinearizabilityResult } from './linearizability/result.ts'
 import { excludeSiblingReads } from './siblings.ts'
 import { countWithNoun } from './strings.ts'
+import { isSameJson } from './linearizability/problem.ts'
 
 /** The search limit per key, after which the result is undecided. Low, because the check runs during playback. */
 const MAX_CONFIGURATIONS = 50_000
@@ -53,7 +54,7 @@ function isStillValid({ completed, result }: KeyResult, now: readonly Call[]): b
 }
 
 const isSameCall = (a: Call, b: Call): boolean =>
-  a.id === b.id && a.start === b.start && a.end === b.end && JSON.stringify(a.output) === JSON.stringify(b.output)
+  a.id === b.id && a.start === b.start && a.end === b.end && isSameJson(a.output, b.output)
 
 /** Checks one key without its sibling reads. If it has any, the result is undecided unless there is a violation. */
 function checkKeyWithSiblings(

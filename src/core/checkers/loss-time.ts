@@ -3,7 +3,7 @@ import { memoizeWeak } from '../../lib/memoize.ts'
 import type { CheckInput } from './checker.ts'
 import type { DurabilityByWrite } from './write-status.ts'
 
-type GetDurability = (input: CheckInput) => DurabilityByWrite
+export type GetDurability = (input: CheckInput) => DurabilityByWrite
 
 /**
  * Wraps `getDurability` to add `lostAt`: the first time at which the write could no longer reappear from a message or a

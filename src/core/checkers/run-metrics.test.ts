@@ -35,7 +35,7 @@ describe('leaderlessMs', () => {
   })
 
   it('is null for a protocol without leaders', () => {
-    const view = () => ({ kind: 'other' as const, label: '', cells: [] })
+    const view = () => ({ kind: 'other' as const, label: '' })
     expect(leaderlessMs(new FakeRun(['n1'], { ...fakeProtocol, view }), 5000)).toBeNull()
   })
 })

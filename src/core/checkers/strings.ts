@@ -49,3 +49,5 @@ export function describeDiscardEvents(events: readonly NodeEvent[]): string {
 /** Joins names into an English list: `n1, n2 and n3`. */
 export const joinWithAnd = (names: readonly string[]): string =>
   names.length < 2 ? names.join() : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

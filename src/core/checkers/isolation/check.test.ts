@@ -2,12 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
 import type { History } from '../history.ts'
 import { allowsIsolationLevel, checkIsolation } from './check.ts'
-import { parseTxnHistory, inOneSession } from './testing/elle-notation.ts'
+import { parseTxnHistory, inOneSession, typesOf, lists, registers, withVersions } from './testing/elle-notation.ts'
 import type { TxnSpec } from './testing/elle-notation.ts'
 
-const typesOf = (history: History): readonly string[] => checkIsolation(history).anomalies.map(({ type }) => type)
-const lists = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('list-append', txns)
-const registers = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('rw-register', txns)
 /** A history that starts with two rows, as in Hermitage: x = 1 and y = 2. */
 const rows = (...txns: readonly (string | TxnSpec)[]) => registers('wx1wy2', ...txns)
 
@@ -298,23 +295,19 @@ describe('session and real-time order', () => {
 })
 
 describe('known version orders', () => {
-  const versions = (orders: Readonly<Record<string, readonly Value[]>>) => ({
-    versions: new Map(Object.entries(orders)),
-  })
-
   it('detects G0 between blind writes', () => {
     const history = registers('wx1wy2', 'wx2wy1')
     expect(checkIsolation(history).holds).toBe(true)
-    expect(checkIsolation(history, versions({ x: [1, 2], y: [1, 2] })).anomalies).toMatchObject([{ type: 'G0' }])
-    expect(checkIsolation(history, versions({ x: [1, 2], y: [2, 1] })).holds).toBe(true)
+    expect(checkIsolation(history, withVersions({ x: [1, 2], y: [1, 2] })).anomalies).toMatchObject([{ type: 'G0' }])
+    expect(checkIsolation(history, withVersions({ x: [1, 2], y: [2, 1] })).holds).toBe(true)
   })
 
   it('treats an indeterminate transaction as committed if its write is a version', () => {
     const history = registers({ ops: 'wx1wy1', outcome: 'unknown' }, 'rx_ry_wy2')
-    expect(checkIsolation(history, versions({ x: [1], y: [1, 2] })).anomalies).toMatchObject([
+    expect(checkIsolation(history, withVersions({ x: [1], y: [1, 2] })).anomalies).toMatchObject([
       { type: 'G-single-item' },
     ])
-    expect(checkIsolation(history, versions({ x: [], y: [2] })).holds).toBe(true)
+    expect(checkIsolation(history, withVersions({ x: [], y: [2] })).holds).toBe(true)
   })
 })
 

@@ -15,7 +15,7 @@ import { findAnomaliesWithRollbacks } from './rollbacks.ts'
 import { analyzeHistory } from './history-analysis.ts'
 import type { HistoryAnalysis } from './history-analysis.ts'
 import { findUnorderedVersions } from './unordered-versions.ts'
-import { countWithNoun } from '../strings.ts'
+import { countWithNoun, capitalize } from '../strings.ts'
 import { formatShortList } from './strings.ts'
 
 export interface IsolationOptions {
@@ -103,5 +103,3 @@ function describeAmbiguousRead({ observed, writes }: HistoryAnalysis): string | 
   const read = observed.find(({ key, value }) => writes.findAll(key, value).length > 1)
   return read && `A value of ${read.key} was written more than once, so it is unknown which write a read saw.`
 }
-
-const capitalize = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`

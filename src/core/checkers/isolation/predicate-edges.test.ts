@@ -3,7 +3,7 @@ import type { Value } from '../../engine/protocol.ts'
 import type { History } from '../history.ts'
 import { allowsIsolationLevel, checkIsolation } from './check.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
-import { parseTxnHistory } from './testing/elle-notation.ts'
+import { parseTxnHistory, typesOf, withVersions } from './testing/elle-notation.ts'
 import type { TxnSpec } from './testing/elle-notation.ts'
 
 type Step = readonly Value[]
@@ -27,7 +27,6 @@ const table = (...txns: readonly (readonly Step[] | TxnSpec)[]): History =>
 /** Hermitage: `create table test (id int primary key, value int); insert into test values (1, 10), (2, 20)`. */
 const hermitage = (...txns: readonly (readonly Step[] | TxnSpec)[]): History =>
   table([write('1', 10), write('2', 20)], ...txns)
-const typesOf = (history: History): readonly string[] => checkIsolation(history).anomalies.map(({ type }) => type)
 
 describe('I3: phantoms', () => {
   it('reports a row that appears mid-transaction as G-single, allowed by read committed', () => {
@@ -121,10 +120,6 @@ describe('Hermitage cases with predicates', () => {
 })
 
 describe('a row missing from a predicate read', () => {
-  const versions = (orders: Readonly<Record<string, readonly Value[]>>) => ({
-    versions: new Map(Object.entries(orders)),
-  })
-
   it('implies no dependency if earlier and later versions both fail the predicate', () => {
     const history = table(
       [write('x', 30)],
@@ -155,9 +150,9 @@ describe('a row missing from a predicate read', () => {
     const blindWrite = [write('x', 11)]
     expect(checkIsolation(table(...txns, blindWrite)).holds).toBe(true)
     expect(
-      checkIsolation(table(...txns, blindWrite), versions({ x: [11, 10, 40, 50], y: [1] })).anomalies,
+      checkIsolation(table(...txns, blindWrite), withVersions({ x: [11, 10, 40, 50], y: [1] })).anomalies,
     ).toMatchObject([{ type: 'G-single' }])
-    expect(checkIsolation(table(...txns, blindWrite), versions({ x: [10, 40, 50, 11], y: [1] })).holds).toBe(true)
+    expect(checkIsolation(table(...txns, blindWrite), withVersions({ x: [10, 40, 50, 11], y: [1] })).holds).toBe(true)
   })
 
   it('implies a read of the deletion if the row matched initially', () => {
@@ -207,7 +202,7 @@ describe('a row missing from a predicate read', () => {
     )
     expect(checkIsolation(history, { initialValues }).holds).toBe(false)
     expect(
-      checkIsolation(history, { initialValues, ...versions({ x: [40, 50, null], y: [2] }) }).anomalies,
+      checkIsolation(history, { initialValues, ...withVersions({ x: [40, 50, null], y: [2] }) }).anomalies,
     ).toMatchObject([
       {
         type: 'G-single-item',

@@ -73,18 +73,18 @@ function bruteForceShortest(edges: readonly Edge[], first: number, rest: number,
 
 const { ww, wr, rw } = edgeKinds
 const patterns = [
-  ['G0', ww, ww, false],
-  ['G1c', wr, ww | wr, false],
-  ['G-single', rw, ww | wr, false],
-  ['G2', rw, ww | wr | rw, false],
+  ['G0', ww, ww],
+  ['G1c', wr, ww | wr],
+  ['G-single', rw, ww | wr],
+  ['G2', rw, ww | wr | rw],
 ] as const
 
 describe('findShortestCycle', () => {
-  it.each(patterns)('matches brute force for %s', (_, firstKinds, rest, nonadjacentRw) => {
+  it.each(patterns)('matches brute force for %s', (_, firstKinds, rest) => {
     fc.assert(
       fc.property(graphSpec, (spec) => {
-        const cycle = findShortestCycle(buildGraph(spec), { firstKinds, rules: { kinds: rest, nonadjacentRw } })
-        expect(cycle?.length ?? Infinity).toBe(bruteForceShortest(expandEdges(spec), firstKinds, rest, nonadjacentRw))
+        const cycle = findShortestCycle(buildGraph(spec), { firstKinds, rules: { kinds: rest, nonadjacentRw: false } })
+        expect(cycle?.length ?? Infinity).toBe(bruteForceShortest(expandEdges(spec), firstKinds, rest, false))
       }),
       { numRuns: 500 },
     )

@@ -37,9 +37,9 @@ export interface PredicateRead {
 }
 export type SelectedRow = readonly [string, Value]
 
-type Model = 'list-append' | 'rw-register'
+export type TxnModel = 'list-append' | 'rw-register'
 
-const opKinds: Readonly<Record<Model, Readonly<Record<string, MicroOp['does']>>>> = {
+const opKinds: Readonly<Record<TxnModel, Readonly<Record<string, MicroOp['does']>>>> = {
   'list-append': { append: 'write', a: 'write', read: 'read', r: 'read' },
   'rw-register': { write: 'write', w: 'write', read: 'read', r: 'read', select: 'select', rp: 'select' },
 }
@@ -66,7 +66,7 @@ export function parseTransactions({ model, calls }: History): readonly Txn[] {
   })
 }
 
-function parseOps({ id, does, input, output, outcome }: Call, model: Model): readonly MicroOp[] {
+function parseOps({ id, does, input, output, outcome }: Call, model: TxnModel): readonly MicroOp[] {
   const hasOutput = outcome === 'ok' && output !== null
   const rawOps = hasOutput ? output : input
   if (does !== 'txn' || !Array.isArray(rawOps)) {
@@ -76,7 +76,7 @@ function parseOps({ id, does, input, output, outcome }: Call, model: Model): rea
   return hasOutput ? ops : ops.filter((op) => op.does === 'write')
 }
 
-function parseOp(id: string, index: number, rawOp: Value, model: Model): MicroOp {
+function parseOp(id: string, index: number, rawOp: Value, model: TxnModel): MicroOp {
   const [name, key, value = null] = Array.isArray(rawOp) ? (rawOp as readonly Value[]) : []
   const does = typeof name === 'string' ? opKinds[model][name] : undefined
   if (does === undefined || key === undefined) throw malformedOpError(id, index, rawOp, model)
@@ -107,7 +107,7 @@ function parsePredicateRead(rawPredicate: Value, result: Value): PredicateRead |
 
 const formatKey = (key: Value): string => (typeof key === 'string' ? key : JSON.stringify(key))
 
-function malformedOpError(id: string, index: number, rawOp: Value, model: Model): Error {
+function malformedOpError(id: string, index: number, rawOp: Value, model: TxnModel): Error {
   const forms =
     model === 'list-append'
       ? '["append", key, element] or ["read", key, list]'

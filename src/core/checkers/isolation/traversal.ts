@@ -1,5 +1,6 @@
 import { ANTI_DEPENDENCY_MASK } from './graph.ts'
 import type { DependencyGraph } from './graph.ts'
+import { groupBy } from '../../../lib/lists.ts'
 
 /**
  * Restrictions on paths in the dependency graph. `kinds` is a mask of the allowed edges. `nonadjacentRw` forbids two
@@ -116,12 +117,6 @@ function tarjan(count: number, successor: (state: number, i: number) => number |
 /** Returns the strongly connected components of two or more transactions, using only the edges in `kinds`. */
 export function stronglyConnectedComponents(graph: DependencyGraph, kinds: number): readonly (readonly number[])[] {
   const component = getComponentIds(graph, { kinds, nonadjacentRw: false })
-  const groups = new Map<number, number[]>()
-  for (const node of graph.nodes.keys()) {
-    const id = component[node * 2] as number
-    const group = groups.get(id)
-    if (group) group.push(node)
-    else groups.set(id, [node])
-  }
+  const groups = groupBy(graph.nodes.keys(), (node) => component[node * 2])
   return [...groups.values()].filter(({ length }) => length > 1)
 }

@@ -1,12 +1,7 @@
 import { expect, it } from 'vitest'
 import type { History } from '../history.ts'
 import { checkIsolation } from './check.ts'
-import { parseTxnHistory } from './testing/elle-notation.ts'
-import type { TxnSpec } from './testing/elle-notation.ts'
-
-const typesOf = (history: History): readonly string[] => checkIsolation(history).anomalies.map(({ type }) => type)
-const lists = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('list-append', txns)
-const registers = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('rw-register', txns)
+import { typesOf, lists, registers } from './testing/elle-notation.ts'
 
 it('detects a cycle that exists under either order of two writes', () => {
   const ruledOut = (history: History) => checkIsolation(history).rulesOut

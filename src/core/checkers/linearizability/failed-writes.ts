@@ -3,7 +3,7 @@ import type { Call, History } from '../history.ts'
 import { toJsonWithEdn } from '../edn-literals.ts'
 import { describeCompletion, describeCallWithoutKey, describeCompletionTime } from '../operation-strings.ts'
 import { checkObjectLinearizability } from './check.ts'
-import { getCasArgs, asList, isRead, getTxnOps, callReturnedFalse } from './problem.ts'
+import { getCasArgs, asList, isRead, getTxnOps, callReturnedFalse, asPending } from './problem.ts'
 import type { LinearizabilityViolation } from './result.ts'
 
 export const FAIL_VS_INFO_ADVICE =
@@ -34,15 +34,14 @@ export function blameFailedWrite(
     return getValuesWritten(call).some((value) => seen.has(toJsonWithEdn(value)))
   }
   // The history truncated at the culprit's response.
-  const pending = (call: Call): Call => ({ ...call, outcome: 'unknown', output: null, end: Infinity })
-  const prefix = earlier.map((call) => (call.outcome === 'ok' && call.end > culprit.end ? pending(call) : call))
+  const prefix = earlier.map((call) => (call.outcome === 'ok' && call.end > culprit.end ? asPending(call) : call))
   // A compare-and-set fails in normal operation, so it is suspect only if nothing else writes the value.
   const isOnlySource = !earlier.some((call) => call !== culprit && call.outcome !== 'failed' && isRelevant(call))
   const suspect = earlier
     .filter((call) => call.outcome === 'failed' && isRelevant(call) && (call.does !== 'cas' || isOnlySource))
     .slice(-MAX_SUSPECTS)
     .findLast((failed) => {
-      const revised = prefix.map((call) => (call === failed ? pending(call) : call))
+      const revised = prefix.map((call) => (call === failed ? asPending(call) : call))
       return checkObjectLinearizability(model, initial, revised, { limit: LIMIT }).holds === true
     })
   if (!suspect) return undefined

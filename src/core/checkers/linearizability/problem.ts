@@ -122,3 +122,12 @@ export const asNumber = (value: Value): number => (typeof value === 'number' ? v
 
 export const asList = (value: Value): readonly Value[] =>
   value === null ? [] : Array.isArray(value) ? (value as readonly Value[]) : [value]
+
+export const isSameJson = (a: Value, b: Value): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+
+/** Compares lists by content and other values with `===`, so that scalars are never serialized. */
+export const isSameValue = (a: Value | undefined, b: Value): boolean =>
+  a === b || (Array.isArray(a) && Array.isArray(b) && isSameJson(a, b))
+
+/** Returns the call as if it had no response. */
+export const asPending = (call: Call): Call => ({ ...call, outcome: 'unknown', output: null, end: Infinity })

@@ -1,4 +1,5 @@
-import type { InitialValue, ModelName } from '../history.ts'
+import type { InitialValue, ModelName, Call } from '../history.ts'
+import type { LinearizabilityProblem } from './problem.ts'
 
 /** The result of a linearizability check, as plain data. `why` is a one-sentence explanation for the user. */
 export type LinearizabilityResult = Linearizable | LinearizabilityViolation | Inconclusive
@@ -42,4 +43,14 @@ interface Inconclusive {
   readonly holdsIf?: InitialValue
   /** A model under which the history is valid, if the history states none. */
   readonly holdsAs?: ModelName
+}
+
+/** The input for explaining a violation. */
+export interface ViolationContext {
+  readonly full: LinearizabilityProblem
+  /** The history truncated at the culprit's response. */
+  readonly prefix: LinearizabilityProblem
+  readonly culprit: Call
+  readonly counterexample: readonly Call[]
+  readonly positions: readonly RejectedPosition[]
 }

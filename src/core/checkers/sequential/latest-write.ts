@@ -2,6 +2,7 @@ import { getReadElements, isCollectionRead } from '../session-guarantees/collect
 import type { PrecedenceGraph } from './precedence.ts'
 import type { ReadsFrom } from './reads-from.ts'
 import type { SequentialStep } from './problem.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
 
 export interface LatestWrites {
   readonly writes: ReadsFrom['writes']
@@ -65,13 +66,5 @@ export function excludeInterveningWrites(
 }
 
 /** Returns the last of one process's `steps` whose program order index is less than `count`. */
-function lastUpTo(steps: readonly SequentialStep[], count: number): SequentialStep | undefined {
-  let low = 0
-  let high = steps.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if ((steps[middle] as SequentialStep).index < count) low = middle + 1
-    else high = middle
-  }
-  return steps[low - 1]
-}
+const lastUpTo = (steps: readonly SequentialStep[], count: number): SequentialStep | undefined =>
+  steps[partitionPoint(steps, ({ index }) => index < count) - 1]

@@ -4,7 +4,7 @@ import type { Call, History, ModelName } from '../history.ts'
 import { createSequentialModel } from '../linearizability/models/create-model.ts'
 import { NO_OP } from '../linearizability/models/model.ts'
 import type { SequentialModel } from '../linearizability/models/model.ts'
-import { isRead, whyNotCheckable, createLinearizabilityProblem } from '../linearizability/problem.ts'
+import { isRead, whyNotCheckable, createLinearizabilityProblem, asPending } from '../linearizability/problem.ts'
 import type { LinearizabilityProblem } from '../linearizability/problem.ts'
 import { getUniqueWriters } from '../session-guarantees/write-order.ts'
 import { buildObjectHistory, getWrittenValue } from '../session-guarantees/object-history.ts'
@@ -130,5 +130,3 @@ function getModelOp(call: Call, isCompleted: boolean, { spec, valuesRead, ops }:
   const matters = isCompleted || valuesRead?.has(toComparable(getWrittenValue(call)))
   return matters ? (ops.get(call) ?? NO_OP) : NO_OP
 }
-
-const asPending = (call: Call): Call => ({ ...call, outcome: 'unknown', output: null, end: Infinity })

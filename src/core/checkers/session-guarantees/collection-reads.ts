@@ -2,6 +2,7 @@ import type { Value } from '../../engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Call } from '../history.ts'
 import type { ObjectHistory } from './object-history.ts'
+import { isSameValue } from '../linearizability/problem.ts'
 
 /** Returns a value that can be compared with `===` or used as a map key: a list's JSON, or any other value as is. */
 export const toComparable = (value: Value): Value => (Array.isArray(value) ? JSON.stringify(value) : value)
@@ -43,7 +44,7 @@ export class CollectionReads {
     const prefixLength = this.prefixLength(read)
     return index < prefixLength
       ? index
-      : getReadElements(read).findIndex((element, i) => i >= prefixLength && isSame(element, value))
+      : getReadElements(read).findIndex((element, i) => i >= prefixLength && isSameValue(element, value))
   }
 
   /** Returns the first index of `value` in the longest read, or `Infinity`. */
@@ -57,7 +58,7 @@ export class CollectionReads {
     if (elements.length === this.prefixLength(earlier) && elements.length <= this.prefixLength(later)) return true
     const laterElements = getReadElements(later)
     return elements.every((value, index) =>
-      this.#isList ? isSame(laterElements[index], value) : this.indexOf(value, later) >= 0,
+      this.#isList ? isSameValue(laterElements[index], value) : this.indexOf(value, later) >= 0,
     )
   }
 }
@@ -65,12 +66,9 @@ export class CollectionReads {
 /** Returns the index of an object's reads. Memoized, because several checkers use it. */
 export const getCollectionReads = memoizeWeak((object: ObjectHistory) => new CollectionReads(object))
 
-const isSame = (a: Value | undefined, b: Value): boolean =>
-  a === b || (Array.isArray(a) && Array.isArray(b) && toComparable(a) === toComparable(b))
-
 function commonPrefix(a: readonly Value[], b: readonly Value[]): number {
   const max = Math.min(a.length, b.length)
   let same = 0
-  while (same < max && isSame(a[same], b[same] as Value)) same++
+  while (same < max && isSameValue(a[same], b[same] as Value)) same++
   return same
 }

@@ -63,7 +63,7 @@ export const fakeProtocol: Protocol = {
   invariants: [],
   metrics: [],
   noteTemplates: {},
-  view: ({ leaf }) => ({ kind: leaf.path === 'leader' ? 'leader' : 'follower', label: leaf.path, cells: [] }),
+  view: ({ leaf }) => ({ kind: leaf.path === 'leader' ? 'leader' : 'follower', label: leaf.path }),
   replica: ({ context }) => (context as Context).disk,
   acceptsWrites: ({ leaf }) => leaf === leaderState,
   label: () => ({ text: '', routine: true }),

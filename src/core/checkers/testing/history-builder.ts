@@ -41,7 +41,7 @@ export function buildTestHistory(
 }
 
 /** Builds a call whose logical positions equal its times in ms. */
-function toCall(id: string, spec: CallSpec, startMs: number, endMs: number): Call {
+export function toCall(id: string, spec: CallSpec, startMs: number, endMs: number): Call {
   const isKnown = spec.outcome !== 'unknown'
   return {
     ...spec,

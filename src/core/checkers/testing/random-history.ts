@@ -1,6 +1,6 @@
-import { msToMicros } from '../../engine/protocol.ts'
 import type { Value } from '../../engine/protocol.ts'
 import type { Call, History, InitialValue, ModelName } from '../history.ts'
+import { toCall } from './history-builder.ts'
 
 export type CallTemplate = Pick<Call, 'does' | 'key' | 'input' | 'output'>
 
@@ -37,7 +37,9 @@ export function buildRandomHistory(
   const complete = (client: string, outcome: Call['outcome'], at: number): void => {
     const { template, start } = pending.get(client) as { template: CallTemplate; start: number }
     const process = processes.get(client) ?? 1
-    calls.push(toCall({ ...template, process: process === 1 ? client : `${client} (${process})` }, start, outcome, at))
+    const output = outcome === 'ok' ? template.output : null
+    const spec = { ...template, process: process === 1 ? client : `${client} (${process})`, outcome, output }
+    calls.push(toCall(`${start}`, spec, start, at))
     pending.delete(client)
     if (outcome === 'unknown') processes.set(client, process + 1)
   }
@@ -58,24 +60,6 @@ function createPicker(draw: number): <T>(choices: readonly T[]) => T {
     const choice = choices[rest % choices.length]
     rest = Math.floor(rest / choices.length)
     return choice as (typeof choices)[number]
-  }
-}
-
-function toCall(
-  template: CallTemplate & { readonly process: string },
-  start: number,
-  outcome: Call['outcome'],
-  end: number,
-): Call {
-  const isKnown = outcome !== 'unknown'
-  return {
-    ...template,
-    id: `${start}`,
-    outcome,
-    output: outcome === 'ok' ? template.output : null,
-    start,
-    end: isKnown ? end : Infinity,
-    when: { unit: 'us', start: msToMicros(start), ...(isKnown && { end: msToMicros(end) }) },
   }
 }
 

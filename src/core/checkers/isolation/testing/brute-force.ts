@@ -3,10 +3,9 @@ import type { Call, History } from '../../history.ts'
 import { matchesRowPredicate } from '../../../engine/row-predicate.ts'
 import type { RowPredicate } from '../../../engine/row-predicate.ts'
 import type { SelectedRow } from '../transactions.ts'
+import { isSelect, type Step } from './reference-stores.ts'
 
 /** A brute-force serializability oracle for tests: tries every serial order of a few transactions. */
-
-type Steps = readonly (readonly [string, string, Value] | readonly ['select', RowPredicate, readonly SelectedRow[]])[]
 
 export interface OrderConstraints {
   readonly mayPrecede?: (first: Call, second: Call) => boolean
@@ -33,7 +32,7 @@ export function hasSerialOrder({ model, calls, initial }: History, constraints: 
   }
   const run = ({ outcome, input, output }: Call, states: ReadonlyMap<string, State>) => {
     const data = new Map([...states].map(([key, state]) => [key, state.value]))
-    const steps = (outcome === 'ok' ? output : input) as unknown as Steps
+    const steps = (outcome === 'ok' ? output : input) as unknown as readonly Step[]
     const written = new Map<string, readonly Value[]>()
     for (const step of steps) {
       if (isSelect(step)) {
@@ -66,9 +65,6 @@ export function hasSerialOrder({ model, calls, initial }: History, constraints: 
     new Map([...(constraints.initialValues ?? [])].map(([key, value]) => [key, { value, versions: [] }])),
   )
 }
-
-const isSelect = (step: Steps[number]): step is Extract<Steps[number], readonly ['select', ...unknown[]]> =>
-  step[0] === 'select'
 
 const selectRows = (values: ReadonlyMap<string, Value>, predicate: RowPredicate): readonly SelectedRow[] =>
   [...values].filter(([, value]) => matchesRowPredicate(predicate, value))

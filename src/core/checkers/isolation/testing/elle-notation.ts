@@ -1,12 +1,12 @@
 import type { Outcome, Value } from '../../../engine/protocol.ts'
 import type { Call, History } from '../../history.ts'
+import type { TxnModel } from '../transactions.ts'
+import { checkIsolation } from '../check.ts'
 
 /**
  * Parses the notation of Elle's tests: `ax1` appends 1 to x, `wx1` writes 1, `rx12` reads [1, 2], and `rx` or `rx_`
  * reads nothing.
  */
-
-type Model = 'list-append' | 'rw-register'
 
 export interface TxnSpec {
   /** A string in Elle's notation, or a list of `[kind, key, value]` operations. */
@@ -20,7 +20,7 @@ export interface TxnSpec {
 
 const opNames: Readonly<Record<string, string>> = { a: 'append', w: 'write', r: 'read' }
 
-function parseOps(ops: string, model: Model): readonly (readonly Value[])[] {
+function parseOps(ops: string, model: TxnModel): readonly (readonly Value[])[] {
   return [...ops.matchAll(/([awr])([a-z])(\d*|_)(?=[awr][a-z]|$)/g)].map(([, does = '', key = '', digits = '']) => {
     const numbers = digits.replace('_', '').split('').map(Number)
     if (does !== 'r') return [opNames[does] ?? '', key, Number(digits)]
@@ -31,7 +31,7 @@ function parseOps(ops: string, model: Model): readonly (readonly Value[])[] {
 
 /** Builds a history of transactions T1, T2, …. By default they are concurrent and in separate sessions. */
 export function parseTxnHistory(
-  model: Model,
+  model: TxnModel,
   specs: readonly (string | TxnSpec)[],
   initial: History['initial'] = 'any',
 ): History {
@@ -64,3 +64,15 @@ export function parseTxnHistory(
 
 export const inOneSession = (...specs: readonly string[]): readonly TxnSpec[] =>
   specs.map((ops, i) => ({ ops, process: 'p1', start: 2 * i, end: 2 * i + 1 }))
+
+export const lists = (...txns: readonly (string | TxnSpec)[]): History => parseTxnHistory('list-append', txns)
+export const registers = (...txns: readonly (string | TxnSpec)[]): History => parseTxnHistory('rw-register', txns)
+
+/** Returns the checker options for a known version order of each key. */
+export const withVersions = (orders: Readonly<Record<string, readonly Value[]>>) => ({
+  versions: new Map(Object.entries(orders)),
+})
+
+/** Returns the types of the anomalies in a history. */
+export const typesOf = (history: History): readonly string[] =>
+  checkIsolation(history).anomalies.map(({ type }) => type)

@@ -1,8 +1,8 @@
 import type { Outcome, Value } from '../../../engine/protocol.ts'
-import type { History } from '../../history.ts'
 import { matchesRowPredicate } from '../../../engine/row-predicate.ts'
 import type { RowPredicate } from '../../../engine/row-predicate.ts'
 import { parseTxnHistory } from './elle-notation.ts'
+import type { GeneratedHistory } from './random-histories.ts'
 
 /** Generates test histories whose transactions read, write and select rows from possibly stale snapshots. */
 
@@ -14,12 +14,6 @@ export interface PredicateTxnPlan {
     /** The age of the snapshot that the step reads, in commits. */
     readonly lag: number
   }[]
-}
-
-interface GeneratedHistory {
-  readonly history: History
-  /** The true version order of each row. */
-  readonly versions: ReadonlyMap<string, readonly Value[]>
 }
 
 export function generatePredicateHistory(

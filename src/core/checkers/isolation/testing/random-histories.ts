@@ -1,9 +1,9 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { Call, History } from '../../history.ts'
+import type { TxnModel } from '../transactions.ts'
 
 /** Generates test histories by running a few transactions serially and then corrupting some reads. */
 
-type Model = 'list-append' | 'rw-register'
 type Step = readonly [string, string, Value]
 
 export interface ReadMutation {
@@ -19,14 +19,14 @@ export interface TxnPlan {
   readonly length: number
 }
 
-interface GeneratedHistory {
+export interface GeneratedHistory {
   readonly history: History
   /** The true version order of each key. */
   readonly versions: ReadonlyMap<string, readonly Value[]>
 }
 
 export function generateTxnHistory(
-  model: Model,
+  model: TxnModel,
   plans: readonly TxnPlan[],
   mutations: readonly ReadMutation[],
 ): GeneratedHistory {
@@ -78,7 +78,7 @@ export function generateTxnHistory(
 
 /** Returns a key's versions after a commit. A register installs only the transaction's final write. */
 function getInstalledVersions(
-  model: Model,
+  model: TxnModel,
   states: ReadonlyMap<string, readonly Value[]>,
   working: ReadonlyMap<string, readonly Value[]>,
   key: string,
@@ -89,7 +89,7 @@ function getInstalledVersions(
 
 /** Returns the read with an older or newer version. For a register, that may be any written value. */
 function mutateRead(
-  model: Model,
+  model: TxnModel,
   [does, key, value]: Step,
   offset: number,
   writes: readonly Step[],

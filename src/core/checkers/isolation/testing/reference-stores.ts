@@ -23,7 +23,7 @@ interface Request {
   readonly predicate?: RowPredicate
 }
 
-type Step = readonly [string, string, Value] | readonly ['select', RowPredicate, readonly SelectedRow[]]
+export type Step = readonly [string, string, Value] | readonly ['select', RowPredicate, readonly SelectedRow[]]
 type State = ReadonlyMap<string, readonly Value[]>
 
 interface OpenTxn {
@@ -119,7 +119,7 @@ export function runTxnWorkload({ model, clients, schedule }: TxnWorkload, level:
   return { model, initial, calls: calls.toSorted((a, b) => a.start - b.start), faults: [] }
 }
 
-const isSelect = (step: Step): step is Extract<Step, readonly ['select', ...unknown[]]> => step[0] === 'select'
+export const isSelect = (step: Step): step is Extract<Step, readonly ['select', ...unknown[]]> => step[0] === 'select'
 const isWrite = (step: Step): step is Exclude<Step, readonly ['select', ...unknown[]]> =>
   !isSelect(step) && step[0] !== 'read'
 

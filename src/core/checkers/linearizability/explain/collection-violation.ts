@@ -1,8 +1,7 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { Call } from '../../history.ts'
-import { asList, isRead, asText } from '../problem.ts'
+import { asList, isRead, asText, isSameJson } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
-import type { ViolationContext } from './violation-context.ts'
 import {
   describeCallWithoutKey,
   formatKeySuffix,
@@ -10,6 +9,7 @@ import {
   describeCompletionTime,
   describeInvocationTime,
 } from '../../operation-strings.ts'
+import type { ViolationContext } from '../result.ts'
 
 export function explainCollectionViolation(context: ViolationContext): string | null {
   const { full, prefix, culprit } = context
@@ -73,7 +73,7 @@ function explainMissing(prefix: LinearizabilityProblem, culprit: Call, seen: rea
   const lost = prefix.calls.find(
     (call) =>
       (call.does === 'append' || call.does === 'add') &&
-      !seen.some((piece) => isEqual(piece, call.input)) &&
+      !seen.some((piece) => isSameJson(piece, call.input)) &&
       isBefore(call) &&
       baseWrites.every(({ end }) => end < call.start),
   )
@@ -115,8 +115,8 @@ function explainIncompatibleRead(
     const [shorter, longer] = otherSeen.length < seen.length ? [otherSeen, seen] : [seen, otherSeen]
     const isCompatible =
       prefix.model === 'set'
-        ? shorter.every((piece) => longer.some((item) => isEqual(item, piece)))
-        : shorter.every((piece, i) => isEqual(piece, longer[i] as Value))
+        ? shorter.every((piece) => longer.some((item) => isSameJson(item, piece)))
+        : shorter.every((piece, i) => isSameJson(piece, longer[i] as Value))
     if (!isCompatible) return `${response}, and neither can have grown out of the other`
     if (otherSeen.length > seen.length && other.end < culprit.start)
       return `${response}, before that read was called, and nothing is ever taken away`
@@ -149,10 +149,10 @@ function splitIntoPieces(problem: LinearizabilityProblem, value: Value): readonl
 }
 
 const findWriters = ({ calls }: LinearizabilityProblem, piece: Value): readonly Call[] =>
-  calls.filter((call) => !isRead(call) && isEqual(call.input, piece))
+  calls.filter((call) => !isRead(call) && isSameJson(call.input, piece))
 
 const isInitial = ({ initial }: LinearizabilityProblem, piece: Value): boolean =>
-  initial !== 'any' && asList(initial.value).some((item) => isEqual(item, piece))
+  initial !== 'any' && asList(initial.value).some((item) => isSameJson(item, piece))
 
 /** Returns the writes that may have produced the first piece. Empty if the value extends the initial value. */
 const findBaseWrites = (problem: LinearizabilityProblem, pieces: readonly Value[]): readonly Call[] =>
@@ -161,10 +161,9 @@ const findBaseWrites = (problem: LinearizabilityProblem, pieces: readonly Value[
 const hasSameBase = (problem: LinearizabilityProblem, a: readonly Value[], b: readonly Value[]): boolean =>
   findBaseWrites(problem, a)[0] === findBaseWrites(problem, b)[0]
 
-const countOf = (pieces: readonly Value[], piece: Value): number => pieces.filter((item) => isEqual(item, piece)).length
+const countOf = (pieces: readonly Value[], piece: Value): number =>
+  pieces.filter((item) => isSameJson(item, piece)).length
 
 const pastVerb = ({ model }: LinearizabilityProblem): string => (model === 'set' ? 'added' : 'appended')
 
 const formatTimes = (count: number): string => (count === 1 ? 'once' : `${count} times`)
-
-const isEqual = (a: Value, b: Value): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)

@@ -9,9 +9,9 @@ import {
   sessionOf,
   describeCompletionTime,
 } from '../../operation-strings.ts'
-import type { ViolationContext } from './violation-context.ts'
 import { callReturnedFalse, isRead, asNumber } from '../problem.ts'
 import type { Call } from '../../history.ts'
+import type { ViolationContext } from '../result.ts'
 
 /** Returns one sentence that states the culprit's response and why it is impossible. */
 export const describeLinearizabilityViolation = (context: ViolationContext): string =>

@@ -1,6 +1,6 @@
 import type { Call } from '../../history.ts'
 import { createSearchChecker, createZoneChecker } from '../prefix-checkers.ts'
-import { isRead, type LinearizabilityProblem } from '../problem.ts'
+import { isRead, type LinearizabilityProblem, asPending } from '../problem.ts'
 import type { LinearizabilityViolation, RejectedPosition } from '../result.ts'
 import { findCounterexample } from './counterexample.ts'
 import { describeLinearizabilityViolation } from './describe-violation.ts'
@@ -40,7 +40,7 @@ const getPrefix = (problem: LinearizabilityProblem, until: number): Linearizabil
   ...problem,
   calls: problem.calls
     .filter(({ start }) => start < until)
-    .map((call): Call => (call.end <= until ? call : { ...call, outcome: 'unknown', output: null, end: Infinity }))
+    .map((call) => (call.end <= until ? call : asPending(call)))
     .filter((call) => call.outcome === 'ok' || !isRead(call)),
 })
 

@@ -8,9 +8,9 @@ import {
 } from '../../operation-strings.ts'
 import type { Call, ModelName } from '../../history.ts'
 import { createSearchChecker, createZoneChecker } from '../prefix-checkers.ts'
-import { asList } from '../problem.ts'
+import { asList, isSameJson } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
-import type { ViolationContext } from './violation-context.ts'
+import type { ViolationContext } from '../result.ts'
 
 /** The search budget for checking one subset of the calls. */
 const MAX_CONFIGURATIONS = 20_000
@@ -42,7 +42,7 @@ export function findQueueCounterexample(
       end: Infinity,
     }))
     const wasDequeued = (value: Value): boolean =>
-      calls.some((call) => call.does === 'dequeue' && isSame(call.output, value) && !subset.includes(call))
+      calls.some((call) => call.does === 'dequeue' && isSameJson(call.output, value) && !subset.includes(call))
     const initialItems = initial === 'any' ? [] : asList(initial.value).filter((value) => !wasDequeued(value))
     const subproblem = { ...problem, model: checkAs, initial: { value: initialItems }, calls: [...weakened, ...subset] }
     return (
@@ -52,7 +52,7 @@ export function findQueueCounterexample(
   }
   const withCulprit = (subset: readonly Call[]) => calls.filter((call) => call === culprit || subset.includes(call))
   const candidates = hint === null ? [] : [withCulprit(hint), withCulprit([...hint, ...pending])]
-  const sameValue = calls.filter((call) => isSame(valueOf(call), valueOf(culprit)))
+  const sameValue = calls.filter((call) => isSameJson(valueOf(call), valueOf(culprit)))
   return (
     candidates.find((subset) => fails(subset, model)) ??
     (culprit.output !== null && fails(sameValue, 'unordered-queue') ? sameValue : calls)
@@ -63,25 +63,25 @@ export function explainQueueViolation({ full, prefix, culprit, counterexample }:
   if (culprit.does !== 'dequeue' || prefix.initial === 'any') return null
   const seen = culprit.output
   if (seen === null) return null
-  const isInitial = asList(prefix.initial.value).some((value) => isSame(value, seen))
-  const enqueues = prefix.calls.filter(({ does, input }) => does === 'enqueue' && isSame(input, seen))
+  const isInitial = asList(prefix.initial.value).some((value) => isSameJson(value, seen))
+  const enqueues = prefix.calls.filter(({ does, input }) => does === 'enqueue' && isSameJson(input, seen))
   if (enqueues.length === 0 && !isInitial) {
-    const later = full.calls.find(({ does, input }) => does === 'enqueue' && isSame(input, seen))
+    const later = full.calls.find(({ does, input }) => does === 'enqueue' && isSameJson(input, seen))
     return later
       ? `${abbreviateValue(seen)} came only later: ${describeCallWithoutKey(later)} was called ${describeInvocationTime(later)}`
       : `nobody ever enqueued ${abbreviateValue(seen)}${formatKeySuffix(culprit)}`
   }
-  const other = counterexample.find((call) => call !== culprit && call.does === 'dequeue' && isSame(call.output, seen))
+  const other = counterexample.find(
+    (call) => call !== culprit && call.does === 'dequeue' && isSameJson(call.output, seen),
+  )
   if (other && enqueues.length + Number(isInitial) === 1)
     return `${describeCallWithoutKey(other)} had taken it out ${describeCompletionTime(other)}, and it was put in only once`
   const [enqueue] = enqueues
   const before = counterexample.find(
-    ({ does, input, end }) => does === 'enqueue' && !isSame(input, seen) && enqueue && end < enqueue.start,
+    ({ does, input, end }) => does === 'enqueue' && !isSameJson(input, seen) && enqueue && end < enqueue.start,
   )
   if (prefix.model !== 'fifo-queue' || !before || !enqueue) return null
   return `${describeCallWithoutKey(before)} had returned ${describeCompletionTime(before)}, before that of ${abbreviateValue(seen)} was called, and had not come out yet`
 }
 
 const valueOf = ({ does, input, output }: Call): Value => (does === 'enqueue' ? input : output)
-
-const isSame = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)

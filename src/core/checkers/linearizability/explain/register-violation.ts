@@ -1,7 +1,6 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { Call } from '../../history.ts'
-import { getCasArgs, isRead, callReturnedFalse } from '../problem.ts'
-import type { ViolationContext } from './violation-context.ts'
+import { getCasArgs, isRead, callReturnedFalse, isSameJson } from '../problem.ts'
 import {
   describeCallWithoutKey,
   formatKeySuffix,
@@ -10,13 +9,14 @@ import {
   describeInvocationTime,
   describeWrittenValue,
 } from '../../operation-strings.ts'
+import type { ViolationContext } from '../result.ts'
 
 export function explainRegisterViolation({ full, prefix, culprit, counterexample }: ViolationContext): string | null {
   if (culprit.does === 'cas' && callReturnedFalse(culprit)) return explainFailedCas(prefix.calls, culprit)
   if (!isRead(culprit) && culprit.does !== 'cas') return null
   const seen = culprit.does === 'cas' ? getCasArgs(culprit)[0] : culprit.output
   const writers = prefix.calls.filter((call) => call !== culprit && writesValue(call, seen))
-  const mayBeInitial = prefix.initial === 'any' || isEqual(prefix.initial.value, seen)
+  const mayBeInitial = prefix.initial === 'any' || isSameJson(prefix.initial.value, seen)
   if (writers.length === 0 && !mayBeInitial) return explainUnwritten(full.calls, culprit, seen)
   return (
     explainStaleRead(prefix.calls, writers, culprit, seen) ??
@@ -50,7 +50,7 @@ function explainReadInversion(
   seen: Value,
 ): string | null {
   const others = counterexample.filter(
-    (call) => isRead(call) && call.end < culprit.start && !isEqual(call.output, seen),
+    (call) => isRead(call) && call.end < culprit.start && !isSameJson(call.output, seen),
   )
   const newer = lastToEnd(others.filter(({ start }) => writers.every(({ end }) => end < start)))
   if (newer !== undefined)
@@ -58,7 +58,7 @@ function explainReadInversion(
   if (writers.length > 1) return null
   for (const between of others) {
     const before = lastToEnd(
-      counterexample.filter((call) => isRead(call) && isEqual(call.output, seen) && call.end < between.start),
+      counterexample.filter((call) => isRead(call) && isSameJson(call.output, seen) && call.end < between.start),
     )
     if (before !== undefined)
       return `${describeCallWithoutKey(before)} had answered ${abbreviateValue(seen)} and after it ${describeCallWithoutKey(between)} the newer ${abbreviateValue(between.output)}, and nobody ${describeWrittenValue(seen)} again`
@@ -70,7 +70,7 @@ function explainConsumedByCas(calls: readonly Call[], times: number, culprit: Ca
   const consumers = calls.filter(
     (call) =>
       call.does === 'cas' &&
-      isEqual(getCasArgs(call)[0], seen) &&
+      isSameJson(getCasArgs(call)[0], seen) &&
       !writesValue(call, seen) &&
       isUpdate(call) &&
       call.end < culprit.start,
@@ -88,7 +88,7 @@ function explainDisagreeingReads(
   const other = counterexample.find(
     (read) =>
       isRead(read) &&
-      !isEqual(read.output, culprit.output) &&
+      !isSameJson(read.output, culprit.output) &&
       !calls.some(
         (call) =>
           isUpdate(call) &&
@@ -112,12 +112,10 @@ function explainFailedCas(calls: readonly Call[], culprit: Call): string | null 
   return `${describeCallWithoutKey(last)} had returned ${describeCompletionTime(last)}, and nobody wrote anything but ${abbreviateValue(expected)} since`
 }
 
-const isEqual = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)
-
 const isUpdate = (call: Call): boolean => call.does === 'write' || (call.does === 'cas' && !callReturnedFalse(call))
 
 const writesValue = (call: Call, value: Value): boolean =>
-  isUpdate(call) && isEqual(call.does === 'cas' ? getCasArgs(call)[1] : call.input, value)
+  isUpdate(call) && isSameJson(call.does === 'cas' ? getCasArgs(call)[1] : call.input, value)
 
 const nounOf = ({ does }: Call): string => (does === 'cas' ? 'compare-and-set' : 'read')
 

@@ -2,7 +2,7 @@ import type { Value } from '../../../engine/protocol.ts'
 import { pairsToMap, isInformativeRead, getTxnOps } from '../problem.ts'
 import type { LinearizabilityProblem, TxnOp } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
-import { INCONSISTENT_STATE, NO_OP, memoizeTransition } from './model.ts'
+import { INCONSISTENT_STATE, NO_OP, memoizeTransition, createInterner } from './model.ts'
 import type { SequentialModel } from './model.ts'
 
 /** Value ids: `OTHER` for any value that is never read, `ANY` for an unknown value that the first read fixes. */
@@ -20,31 +20,21 @@ export function createMultiRegisterModel(problem: LinearizabilityProblem): Seque
   for (const op of allOps) if (op.isRead && isInformative(op)) valuesRead.idOf([op.key, op.value])
   const valueIdOf = (key: string, value: Value): number => (valuesRead.find([key, value]) ?? OTHER - 2) + 2
 
-  const states = new Map<string, number>()
   const cells: (readonly number[])[] = []
-  const stateOf = (valueIds: readonly number[]): number => {
-    const id = valueIds.join()
-    const known = states.get(id)
-    if (known !== undefined) return known
-    states.set(id, cells.length)
-    return cells.push(valueIds) - 1
-  }
+  const internState = createInterner(cells)
+  const stateOf = (valueIds: readonly number[]): number => internState(valueIds.join(), valueIds)
   const initialIds: number[] = []
   for (const { key } of allOps) {
     initialIds[keys.idOf(key)] = initialValues === 'any' ? ANY : valueIdOf(key, initialValues.get(key) ?? null)
   }
 
-  const ops = new Map<string, number>()
   const effects: (readonly (readonly [isRead: boolean, key: number, value: number])[])[] = []
+  const internEffect = createInterner(effects)
   const opOf = (txnOps: readonly TxnOp[]): number => {
     const effect = txnOps
       .filter((txnOp) => !txnOp.isRead || isInformative(txnOp))
       .map(({ isRead, key, value }) => [isRead, keys.idOf(key), valueIdOf(key, value)] as const)
-    const id = JSON.stringify(effect)
-    const known = ops.get(id)
-    if (known !== undefined) return known
-    ops.set(id, effects.length)
-    return effects.push(effect) - 1
+    return internEffect(JSON.stringify(effect), effect)
   }
 
   return {

@@ -1,7 +1,7 @@
 import { asList } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
-import { INCONSISTENT_STATE, NO_OP, OpTable, memoizeTransition } from './model.ts'
+import { INCONSISTENT_STATE, NO_OP, OpTable, memoizeTransition, createInterner } from './model.ts'
 import type { SequentialModel } from './model.ts'
 
 const DEQUEUE_EMPTY = 0
@@ -14,15 +14,11 @@ export function createQueueModel({ model, initial, calls }: LinearizabilityProbl
   const isOrdered = model === 'fifo-queue'
   const values = new ValueInterner()
   const dequeued = new Set(calls.flatMap(({ does, output }) => (does === 'dequeue' ? [values.idOf(output)] : [])))
-  const states = new Map<string, number>()
   const contents: (readonly number[])[] = []
+  const internState = createInterner(contents)
   const stateOf = (items: readonly number[]): number => {
     const normalized = isOrdered ? items : items.toSorted((a, b) => a - b)
-    const key = normalized.join()
-    const known = states.get(key)
-    if (known !== undefined) return known
-    states.set(key, contents.length)
-    return contents.push(normalized) - 1
+    return internState(normalized.join(), normalized)
   }
   const ops = new OpTable()
   const root = stateOf(initial === 'any' ? [] : asList(initial.value).map((value) => values.idOf(value)))

@@ -4,7 +4,7 @@ import type { Call } from '../../history.ts'
 import { asList, isRead, isInformativeRead, asText } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
-import { INCONSISTENT_STATE, NO_OP, OpTable, memoizeTransition } from './model.ts'
+import { INCONSISTENT_STATE, NO_OP, OpTable, memoizeTransition, createInterner } from './model.ts'
 import type { SequentialModel } from './model.ts'
 
 const READ = 0
@@ -47,18 +47,16 @@ function createSequenceModel(problem: LinearizabilityProblem, { whole, piece, is
   const lasts = new Set(reads.filter(({ output }) => !isWhole(output)).map(({ output }) => piece(output)))
   const pieces = new ValueInterner()
 
-  const states = new Map<string, number>()
   const texts: (string | null)[] = []
   const lastPieces: string[] = []
+  const internState = createInterner(texts)
   const stateOf = (text: string | null, last: string): number => {
     const prefix = text !== null && isPrefixOfAny(seen, text) ? text : null
     const lastPiece = lasts.has(last) ? last : ''
     const key = `${lastPiece}\n${prefix === null ? '-' : `+${prefix}`}`
-    const known = states.get(key)
-    if (known !== undefined) return known
-    states.set(key, texts.length)
-    lastPieces.push(lastPiece)
-    return texts.push(prefix) - 1
+    const state = internState(key, prefix)
+    lastPieces[state] = lastPiece
+    return state
   }
   const initialStateOf = (value: Value): number => {
     const last = asList(value).at(-1)

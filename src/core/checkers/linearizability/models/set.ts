@@ -2,7 +2,7 @@ import type { Value } from '../../../engine/protocol.ts'
 import { asList, isRead, isInformativeRead } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
-import { INCONSISTENT_STATE, NO_OP, OpTable, memoizeTransition } from './model.ts'
+import { INCONSISTENT_STATE, NO_OP, OpTable, memoizeTransition, createInterner } from './model.ts'
 import type { SequentialModel } from './model.ts'
 
 const READ = 0
@@ -20,15 +20,11 @@ export function createSetModel(problem: LinearizabilityProblem): SequentialModel
     .filter((call) => isRead(call) && isInformativeRead(problem, call.output))
     .map(({ output }) => toIds(output))
 
-  const states = new Map<string, number>()
   const sets: ReadonlySet<number>[] = [new Set()]
+  const internState = createInterner(sets)
   const stateOf = (set: ReadonlySet<number>): number => {
     if (!seen.some((read) => isSubset(set, read))) return UNOBSERVED
-    const key = [...set].sort((a, b) => a - b).join()
-    const known = states.get(key)
-    if (known !== undefined) return known
-    states.set(key, sets.length)
-    return sets.push(set) - 1
+    return internState([...set].sort((a, b) => a - b).join(), set)
   }
   const setAt = (state: number): ReadonlySet<number> => sets[state] as ReadonlySet<number>
   const ops = new OpTable()

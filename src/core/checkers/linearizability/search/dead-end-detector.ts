@@ -1,4 +1,4 @@
-import { partitionPoint } from '../../../../lib/lists.ts'
+import { partitionPoint, groupBy } from '../../../../lib/lists.ts'
 import type { SearchInput } from './search-input.ts'
 
 /**
@@ -7,7 +7,7 @@ import type { SearchInput } from './search-input.ts'
  */
 export class DeadEndDetector {
   readonly #input: SearchInput
-  readonly #callsByOp = new Map<number, number[]>()
+  readonly #callsByOp: ReadonlyMap<number | undefined, readonly number[]>
   readonly #groupByOp: ReadonlyMap<number, number>
   readonly #freeOps: ReadonlySet<number>
   readonly #enablers = new Map<number, readonly number[]>()
@@ -15,7 +15,7 @@ export class DeadEndDetector {
   constructor(input: SearchInput) {
     this.#input = input
     this.#freeOps = new Set(input.freeOps)
-    indexByOp(this.#callsByOp, input.completed.ops)
+    this.#callsByOp = groupBy(input.completed.ops.keys(), (index) => input.completed.ops[index])
     this.#groupByOp = new Map(input.pending.map(({ op }, group) => [op, group]))
   }
 
@@ -59,13 +59,5 @@ export class DeadEndDetector {
     const enablers = this.#input.model.enablersOf(op)
     this.#enablers.set(op, enablers)
     return enablers
-  }
-}
-
-function indexByOp(indexes: Map<number, number[]>, ops: Int32Array): void {
-  for (const [index, op] of ops.entries()) {
-    const list = indexes.get(op)
-    if (list) list.push(index)
-    else indexes.set(op, [index])
   }
 }

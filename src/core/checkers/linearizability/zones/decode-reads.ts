@@ -1,6 +1,6 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { Call } from '../../history.ts'
-import { asList, isRead, isInformativeRead, asText } from '../problem.ts'
+import { asList, isRead, isInformativeRead, asText, isSameValue } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import { ANY_VERSION, IMPOSSIBLE_VERSION, INITIAL_VERSION, LAST_APPEND_BASE, VersionTree } from './version-tree.ts'
 import type { DecodedReads } from './version-tree.ts'
@@ -29,7 +29,7 @@ function decodeRegister(problem: LinearizabilityProblem): DecodedReads | null {
   const initialValue = initial === 'any' ? calls.find((call) => readsUnwritten(call, writers))?.output : initial.value
   if (initialValue !== undefined && writers.find(initialValue) !== undefined) return null
   const versions = new VersionTree()
-  const isInitial = initialValue === undefined ? () => false : equals(initialValue)
+  const isInitial = (value: Value): boolean => initialValue !== undefined && isSameValue(initialValue, value)
   return {
     versions,
     readVersions: mapReads(calls, ({ output }) => {
@@ -106,7 +106,7 @@ function decodeList({ initial, calls }: LinearizabilityProblem): DecodedReads | 
   const versions = new VersionTree()
   const decodeWhole = (elements: readonly Value[]): number => {
     const hasInitialPrefix = initialValue.every(
-      (element, i) => i < elements.length && equals(element)(elements[i] as Value),
+      (element, i) => i < elements.length && isSameValue(element, elements[i] as Value),
     )
     let version = hasInitialPrefix ? INITIAL_VERSION : IMPOSSIBLE_VERSION
     for (let i = initialValue.length; i < elements.length && version !== IMPOSSIBLE_VERSION; i++) {
@@ -119,7 +119,7 @@ function decodeList({ initial, calls }: LinearizabilityProblem): DecodedReads | 
     const writer = writers.find(element)
     if (writer !== undefined) return LAST_APPEND_BASE - writer
     const lastInitial = initialValue.at(-1)
-    return lastInitial !== undefined && equals(lastInitial)(element) ? INITIAL_VERSION : IMPOSSIBLE_VERSION
+    return lastInitial !== undefined && isSameValue(lastInitial, element) ? INITIAL_VERSION : IMPOSSIBLE_VERSION
   }
   return {
     versions,
@@ -128,11 +128,6 @@ function decodeList({ initial, calls }: LinearizabilityProblem): DecodedReads | 
     ),
   }
 }
-
-const equals =
-  (a: Value) =>
-  (b: Value): boolean =>
-    a === b || (Array.isArray(a) && Array.isArray(b) && JSON.stringify(a) === JSON.stringify(b))
 
 const mapReads = (calls: readonly Call[], decode: (read: Call) => number): Int32Array =>
   Int32Array.from(calls, (call) => (isRead(call) ? decode(call) : ANY_VERSION))

@@ -4,6 +4,7 @@ import { asList, isRead } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
 import { UNCLUSTERED, ANY_CLUSTER, CALL_KIND_UPDATE, CALL_KIND_READ_ALL } from './cluster-layout.ts'
 import type { CallConflict, ClusterLayout } from './cluster-layout.ts'
+import { groupBy } from '../../../../lib/lists.ts'
 
 /**
  * Builds the cluster layout of a grow-only set, whose reads must be ordered by inclusion.
@@ -29,14 +30,8 @@ export function buildSetLayout(
   const initialIds =
     initial !== 'any' ? toIds(initial.value, values) : reads[0] === undefined ? [] : (sets.get(reads[0]) ?? [])
 
-  const adds = new Map<number, number[]>()
-  for (const [call, { does, input, start }] of calls.entries()) {
-    if (does !== 'add' || start > until) continue
-    const id = values.idOf(input)
-    const duplicates = adds.get(id)
-    if (duplicates) duplicates.push(call)
-    else adds.set(id, [call])
-  }
+  const addIndexes = calls.flatMap(({ does, start }, call) => (does !== 'add' || start > until ? [] : [call]))
+  const adds = groupBy(addIndexes, (call) => values.idOf((calls[call] as Call).input))
 
   const ranks = new Int32Array(calls.length)
   const levels = new Map([...initialIds].map((id) => [id, 0]))
