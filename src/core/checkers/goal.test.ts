@@ -61,8 +61,8 @@ describe('evaluateGoal', () => {
     const disallowedWith = (intervention: Intervention) =>
       findDisallowedChanges({ script: [intervention] }, scenario, goal)
     expect(disallowedWith(cut(110, ['n2'], ['n1', 'c1', 'c2']))).toEqual([])
-    expect(disallowedWith(cut(130, ['n1', 'c1'], ['n2', 'c2']))).toEqual([{ is: 'notApart' }])
-    expect(disallowedWith(cut(100, ['n1', 'n2', 'c1'], ['c2']))).toEqual([{ is: 'notApart' }])
+    expect(disallowedWith(cut(130, ['n1', 'c1'], ['n2', 'c2']))).toEqual([{ is: 'partitionChanged' }])
+    expect(disallowedWith(cut(100, ['n1', 'n2', 'c1'], ['c2']))).toEqual([{ is: 'partitionChanged' }])
   })
 
   test('disallows more faults or settings than the goal permits', () => {
@@ -103,16 +103,18 @@ describe('evaluateGoal', () => {
     const strict: GoalSpec = { ...violationGoal, may: {} }
     expect(attempt(strict, { script: moved })).toMatchObject({
       state: 'tooMuch',
-      disallowed: [{ is: 'meddling', kind: 'crash' }],
+      disallowed: [{ is: 'scriptChanged', kind: 'crash' }],
     })
     for (const may of [{ change: ['crash'] }, { move: ['crash'] }] as const)
       expect(attempt({ ...violationGoal, may }, { script: moved }).state).toBe('reached')
     const alter = { ...violationGoal, may: { alter: ['crash'] } } as const
-    expect(attempt(alter, { script: moved }).disallowed).toEqual([{ is: 'meddling', kind: 'crash', only: 'altered' }])
+    expect(attempt(alter, { script: moved }).disallowed).toEqual([
+      { is: 'scriptChanged', kind: 'crash', only: 'altered' },
+    ])
     expect(attempt(alter, { script: [{ ...crash, node: 'n2' }] }).state).toBe('reached')
     expect(attempt(strict, { script: [read, crash] })).toMatchObject({
       state: 'tooMuch',
-      disallowed: [{ is: 'asked', op: 'read' }],
+      disallowed: [{ is: 'requestChanged', op: 'read' }],
     })
     expect(attempt({ ...violationGoal, may: { ask: ['read'] } }, { script: [read, crash] }).state).toBe('reached')
   })
@@ -148,7 +150,7 @@ describe('evaluateGoal', () => {
     const strict: GoalSpec = { ...violationGoal, may: {} }
     expect(evaluateGoal(strict, run, authored, () => [])).toMatchObject({
       state: 'missed',
-      unmet: [{ is: 'broken', check: 'one-leader' }],
+      unmet: [{ is: 'violated', check: 'one-leader' }],
     })
     expect(evaluateGoal(strict, run, authored, () => ['one-leader']).state).toBe('reached')
     expect(evaluateGoal({ ...strict, may: { break: ['one-leader'] } }, run, authored, () => []).state).toBe('reached')

@@ -19,14 +19,14 @@ export type DisallowedChange =
   | { readonly is: 'faults' | 'settings'; readonly count: number; readonly max: number }
   /** A fault of a kind that may not be added. */
   | { readonly is: 'kind'; readonly kind: InterventionKind }
-  | { readonly is: 'lessFaults' | 'notApart' }
+  | { readonly is: 'faultsRemoved' | 'partitionChanged' }
   /** A change to the script. `only` is the kind of change that would be allowed. */
   | {
-      readonly is: 'meddling'
+      readonly is: 'scriptChanged'
       readonly kind: InterventionKind
       readonly only?: 'moved' | 'altered'
     }
-  | { readonly is: 'asked'; readonly op: string; readonly only?: 'moved' }
+  | { readonly is: 'requestChanged'; readonly op: string; readonly only?: 'moved' }
   /** A knob or safety rule that may not be changed. */
   | { readonly is: 'set'; readonly name: string }
 
@@ -47,10 +47,10 @@ function checkDeviation(
   if (mayMove && how === 'moved') return undefined
   const mayAlter = alter.includes(name)
   if (mayAlter && how !== 'changed' && !isFar) return undefined
-  if (intervention.do === 'op') return ask.includes(name) ? undefined : { is: 'asked', op: name, ...only }
+  if (intervention.do === 'op') return ask.includes(name) ? undefined : { is: 'requestChanged', op: name, ...only }
   const { do: kind } = intervention
   if (change.includes(kind)) return undefined
-  return { is: 'meddling', kind, ...only, ...(mayAlter && { only: 'altered' }) }
+  return { is: 'scriptChanged', kind, ...only, ...(mayAlter && { only: 'altered' }) }
 }
 
 export function findDisallowedChanges(
@@ -65,8 +65,8 @@ export function findDisallowedChanges(
   const disallowed: (DisallowedChange | false)[] = [
     counts.faults > faultsMax && { is: 'faults', count: counts.faults, max: faultsMax },
     ...counts.kinds.map((kind) => faultKinds?.includes(kind) === false && ({ is: 'kind', kind } as const)),
-    keepsFaults && counts.faultsRemoved > 0 && { is: 'lessFaults' },
-    keepsApart !== undefined && !preservesPartitions(run, authored, keepsApart) && { is: 'notApart' },
+    keepsFaults && counts.faultsRemoved > 0 && { is: 'faultsRemoved' },
+    keepsApart !== undefined && !preservesPartitions(run, authored, keepsApart) && { is: 'partitionChanged' },
     ...names.map((name) => ({ is: 'set', name }) as const),
     counts.settings > settingsMax && { is: 'settings', count: counts.settings, max: settingsMax },
     ...(may ? getScriptDeviations(run, authored).flatMap((deviation) => checkDeviation(deviation, may) ?? []) : []),
@@ -82,7 +82,7 @@ export type UnmetCondition =
   /** The goal limits the loss of acknowledged writes, and the run has ended with writes at risk. */
   | { readonly is: 'atRisk' }
   /** A guarantee that holds in the authored run is violated. */
-  | { readonly is: 'broken'; readonly check: string }
+  | { readonly is: 'violated'; readonly check: string }
 
 /**
  * The result of evaluating a run against a goal. `state` is:
@@ -149,7 +149,7 @@ export function evaluateGoal(
       if (atRisk && dependsOnRisk(condition, isMet, atRisk.check)) return [{ is: 'atRisk' }]
       return isMet ? [] : [{ is: 'expected', condition, actual }]
     }),
-    ...newlyViolated.map((check) => ({ is: 'broken', check }) as const),
+    ...newlyViolated.map((check) => ({ is: 'violated', check }) as const),
   ]
   const state = (decided: 'open' | 'reached' | 'missed'): GoalAttempt => ({ state: decided, disallowed, unmet })
   if (isOver) return state(unmet.length === 0 ? 'reached' : 'missed')

@@ -61,7 +61,7 @@ export function getRequestedCheckers(suite: CheckerSuite): readonly Checker[] {
         suite,
         requests,
         stable: getStableIntervals(plan, msToMicros(patienceMs), {
-          regroups: suite.protocol.takesIn !== undefined,
+          canReconfigure: suite.protocol.takesIn !== undefined,
         }),
         availability: { ops: [requests.change, requests.read], needs: 'most', inARow: 3 },
       }),

@@ -26,19 +26,21 @@ export interface StableIntervals {
 
 /**
  * Splits a run into intervals at each change of the active faults. Client requests and single dropped, delayed or
- * duplicated messages do not end an interval. Set `regroups` if operator commands can change the membership.
+ * duplicated messages do not end an interval. Set `canReconfigure` if operator commands can change the membership.
  */
 export function getStableIntervals(
   { script, nodes }: Pick<Plan, 'script' | 'nodes'>,
   gracePeriod: Micros,
-  { regroups = false } = {},
+  { canReconfigure = false } = {},
 ): StableIntervals {
   const servers = nodes.flatMap(({ id, client }) => (client ? [] : [id]))
   let faults = NO_FAULTS
   const starts = [{ from: 0, groups: getConnectedGroups(faults, servers) }]
   for (const intervention of script.filter(endsInterval)) {
     faults =
-      regroups && intervention.do === 'op' ? withFault(faults, intervention) : nextActiveFaults(intervention, faults)
+      canReconfigure && intervention.do === 'op'
+        ? withFault(faults, intervention)
+        : nextActiveFaults(intervention, faults)
     starts.push({ from: msToMicros(intervention.atMs), groups: getConnectedGroups(faults, servers) })
   }
   const intervals = starts.map((start, i) => ({ ...start, to: starts[i + 1]?.from ?? Infinity }))

@@ -89,16 +89,16 @@ function describeExcess(excess: AttemptResult['excess'][number]): string {
       return strings.tooManySettings({ count: excess.count, max: excess.max })
     case 'kind':
       return strings.faultNotAllowed({ fault: getFaultNames([excess.kind]).join('') })
-    case 'lessFaults':
-    case 'notApart':
+    case 'faultsRemoved':
+    case 'partitionChanged':
       return strings[excess.is]()
-    case 'meddling': {
+    case 'scriptChanged': {
       if (!isFaultKind(excess.kind)) return strings.otherChangeNotAllowed()
       const fault = getFaultNames([excess.kind]).join('')
       if (excess.only === 'moved') return strings.onlyTimeMayChange({ fault })
       return strings[excess.only ? 'keepFaultTime' : 'keepAuthoredFault']({ fault })
     }
-    case 'asked':
+    case 'requestChanged':
       return strings[excess.only ? 'changeOnlyRequestTime' : 'otherRequest']({ request: title || excess.op })
     case 'set':
       return strings.settingLocked({ setting: title || excess.name })
@@ -109,7 +109,7 @@ function describeUnmet(unmet: UnmetRequirement): string {
   const title = translate(unmet.title ?? '')
   if (unmet.is === 'atRisk') return strings.writesAtRisk()
   if (unmet.whyUndecided !== undefined) return strings.undecided({ promise: title, why: unmet.whyUndecided })
-  if (unmet.is === 'broken') return strings.newViolation({ promise: title || unmet.check })
+  if (unmet.is === 'violated') return strings.newViolation({ promise: title || unmet.check })
   if (unmet.is === 'setting') {
     // Drop the list of options in parentheses after the title.
     const [setting = ''] = (title || unmet.name).split(' (')

@@ -79,9 +79,9 @@ function createTitleLookup(
       case 'set':
       case 'setting':
         return settingTitle(item.name)
-      case 'asked':
+      case 'requestChanged':
         return operations.find(({ op }) => op === item.op)?.label
-      case 'broken':
+      case 'violated':
         return checkTitle(item.check)
       case 'expected': {
         const { condition } = item
