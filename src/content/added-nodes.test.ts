@@ -7,6 +7,7 @@ import { clusterScenario } from './protocols/testing/scenario-builders.ts'
 import { createRandomScenario } from './protocols/testing/random-faults.ts'
 import type { KeyedRng } from '../core/engine/keyed-rng.ts'
 import { testFaultTolerance } from './protocols/testing/fault-tolerance-suite.ts'
+import { crashAndRestart } from './protocols/testing/interventions.ts'
 
 /** Adds servers n8 and n9 to a running cluster of every protocol, with all safety rules on. */
 
@@ -15,8 +16,7 @@ const protocols = await Promise.all(protocolIds.map(loadProtocol))
 const additions: readonly Intervention[] = [
   { atMs: 1, do: 'add', node: 'n8' },
   { atMs: 300, do: 'add', node: 'n9' },
-  { atMs: 600, do: 'crash', node: 'n9' },
-  { atMs: 700, do: 'restart', node: 'n9' },
+  ...crashAndRestart(600, 'n9', 700),
   { atMs: 900, do: 'cut', from: 'n1', to: 'n8' },
   { atMs: 1500, do: 'remove', node: 'n8' },
   { atMs: 1800, do: 'add', node: 'n8' },

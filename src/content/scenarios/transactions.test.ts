@@ -4,6 +4,7 @@ import type { OpSpec } from '../../core/engine/scenario.ts'
 import { protocol as transactions } from '../protocols/transaction-isolation/protocol.ts'
 import { protocol } from '../protocols/two-phase-commit/protocol.ts'
 import { runToEnd } from '../../runtime/verdicts.ts'
+import { crashAndRestart } from '../protocols/testing/interventions.ts'
 import { scenario as i5 } from './i5-snapshot-isolation-and-write-skew.ts'
 import { scenario as i6 } from './i6-two-phase-commit.ts'
 
@@ -89,10 +90,7 @@ describe('I6', () => {
     const nonAtomicCrashes = (rulesOff: readonly string[]) =>
       crashes.filter((atMs) => {
         const lost = i6.script.slice(0, 1)
-        const outage = [
-          { atMs, do: 'crash', node: 'n1' } as const,
-          { atMs: atMs + 8000, do: 'restart', node: 'n1' } as const,
-        ]
+        const outage = crashAndRestart(atMs, 'n1', atMs + 8000)
         const { verdicts } = runToEnd(
           { ...i6, rulesOff, script: [...lost, ...outage].toSorted((a, b) => a.atMs - b.atMs) },
           protocol,

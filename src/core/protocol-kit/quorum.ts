@@ -1,3 +1,13 @@
+import type { NodeId } from '../engine/protocol.ts'
+
+interface ClusterMember {
+  readonly self: NodeId
+  readonly members: readonly NodeId[]
+}
+
+export const getOtherMembers = ({ self, members }: ClusterMember): readonly NodeId[] =>
+  members.filter((member) => member !== self)
+
 export const majorityOf = (clusterSize: number): number => Math.floor(clusterSize / 2) + 1
 
 /** Returns a warning if the cluster size is even: it tolerates no more failures than one server fewer would. */

@@ -3,7 +3,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { findViolatedChecks, clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
-import { cutLinkAt, partitionAt } from '../testing/interventions.ts'
+import { restartAt, crashAt, cutLinkAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 
 /** Base scenario: n1 is the master, n2 the head, n5 the tail. Heartbeat 200 ms, timeout 600 ms, lease 1,000 ms. */
@@ -12,9 +12,6 @@ const runChain = (overrides: Partial<Scenario>) =>
   runTestScenario(clusterScenario(protocol, chain, overrides), protocol)
 const violationsWith = (overrides: Partial<Scenario>, ...rulesOff: readonly string[]) =>
   findViolatedChecks(clusterScenario(protocol, chain, overrides), protocol, ...rulesOff)
-
-const crash = (atMs: number, node: string): Intervention => ({ atMs, do: 'crash', node })
-const restart = (atMs: number, node: string): Intervention => ({ atMs, do: 'restart', node })
 
 const servers = ['n2', 'n3', 'n4', 'n5']
 /** A write that is in flight from n3 to n4 at 1,015 ms, when some tests crash n4. */
@@ -70,7 +67,7 @@ describe('§3.1 Sent, the list of in-process updates', () => {
 
 describe('§3.1 coping with server failures', () => {
   test('head failure: the successor becomes head, and unforwarded updates are lost', () => {
-    const script = [crash(1005, 'n2')]
+    const script = [crashAt(1005, 'n2')]
     const run = runChain({
       workload: [firstWrite, writeOp(2500, 8, { to: 'n3' })],
       script: [cutLinkAt(990, 'n2', 'n3'), ...script],
@@ -80,7 +77,7 @@ describe('§3.1 coping with server failures', () => {
   })
 
   test('tail failure: the predecessor becomes tail and replies once the old lease expires', () => {
-    const run = runChain({ workload: [firstWrite], script: [crash(1025, 'n5')] })
+    const run = runChain({ workload: [firstWrite], script: [crashAt(1025, 'n5')] })
     expect(run.view('n4').label).toBe('TAIL')
     // The last lease was granted at 1,010 ms, and the master waits 125% of the lease duration.
     const answeredAt = 1000 + Number(run.outcomes()[0]?.split('@')[1])
@@ -89,19 +86,19 @@ describe('§3.1 coping with server failures', () => {
   })
 
   test('middle server failure: the predecessor resends Sent to its new successor', () => {
-    const run = runChain({ workload: [firstWrite], script: [crash(1015, 'n4')] })
+    const run = runChain({ workload: [firstWrite], script: [crashAt(1015, 'n4')] })
     expect(run.notes()).toEqual(['removes n1@1800', 'sendsAgain n3@1810'])
     expect([run.outcomes(), run.items('n5', 'log')]).toEqual([['ok@822'], ['x = 7, sure']])
   })
 
   test('a restarted server rejoins as the tail and receives the full history', () => {
-    const run = runChain({ workload: [firstWrite], script: [crash(1100, 'n2'), restart(2500, 'n2')] })
+    const run = runChain({ workload: [firstWrite], script: [crashAt(1100, 'n2'), restartAt(2500, 'n2')] })
     expect(run.notes()).toEqual(['removes n1@1800', 'leaves n2@2520', 'admits n1@2710', 'copies n5@2720'])
     expect([run.view('n2').label, run.items('n2', 'log')]).toEqual(['TAIL', ['x = 7, sure']])
   })
 
   test('never removes the last up-to-date server from the chain', () => {
-    const script = [...servers.map((id) => crash(1100, id)), restart(3000, 'n4')]
+    const script = [...servers.map((id) => crashAt(1100, id)), restartAt(3000, 'n4')]
     const run = runChain({ workload: [firstWrite, readOp(3900, { to: 'n4' })], script })
     expect(run.notes('removes')).toEqual(['removes n1@3200', 'removes n1@3200', 'removes n1@3200'])
     expect(run.node('n1').state.context).toMatchObject({ disk: { membership: { chain: ['n4'] } } })
@@ -110,13 +107,13 @@ describe('§3.1 coping with server failures', () => {
 
   test("serves queries without the master until the tail's lease expires", () => {
     const workload = [1500, 3000].map((atMs) => readOp(atMs, { to: 'n5' }))
-    const run = runChain({ workload, script: [crash(1100, 'n1')] })
+    const run = runChain({ workload, script: [crashAt(1100, 'n1')] })
     expect(run.outcomes()).toEqual(['ok@4', 'failed@4'])
   })
 
   test('with repair by clients, a lost update stalls until its client retries', () => {
     const knobs = { repairedBy: 'client', clientTimeoutMs: 1500, clientRetries: 1 }
-    const run = runChain({ workload: [firstWrite], script: [crash(1015, 'n4')], knobs })
+    const run = runChain({ workload: [firstWrite], script: [crashAt(1015, 'n4')], knobs })
     expect(run.notes('clientAsksAgain')).toEqual(['clientAsksAgain c1@2500'])
     expect([run.outcomes(), run.items('n5', 'log')]).toEqual([['ok@1528'], ['x = 7, sure']])
   })
@@ -126,7 +123,7 @@ describe('disabling a safety rule', () => {
   test('`resend-after-repair`: updates lost with a crashed server never reach the tail', () => {
     const overrides = {
       workload: [firstWrite, writeOp(4100, 8, { to: 'n2' })],
-      script: [crash(1015, 'n4')],
+      script: [crashAt(1015, 'n4')],
       endMs: 6000,
     }
     expect(violationsWith(overrides)).toEqual([])

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
@@ -46,10 +47,7 @@ test('resends a lost payment once a later message reveals the gap', () => {
 })
 
 test('a bank resumes a snapshot after a crash', () => {
-  const script: Scenario['script'] = [
-    { atMs: 255, do: 'crash', node: 'n3' },
-    { atMs: 300, do: 'restart', node: 'n3' },
-  ]
+  const script = crashAndRestart(255, 'n3', 300)
   expect(runMetrics({ script }).counted).toBe(300)
 })
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
@@ -8,10 +9,7 @@ const lossPct = (script: Scenario['script']) =>
   runToEnd(clusterScenario(protocol, { nodes: 1, knobs: { scheme: 'anywhere' }, script }), protocol).measures['lossPct']
 
 test('§2.2 a restart counts as a power outage, but the first start does not', () => {
-  const outage: Scenario['script'] = [
-    { atMs: 100, do: 'crash', node: 'n1' },
-    { atMs: 200, do: 'restart', node: 'n1' },
-  ]
+  const outage = crashAndRestart(100, 'n1', 200)
   expect([lossPct([]), lossPct(outage)]).toEqual([null, 100])
 })
 

@@ -68,9 +68,6 @@ export function initCrdtReplica({ self, members, disk: saved }: BootInfo<never>)
   return { self, members, disk, incarnation: 0, deltaBuffers: {}, peerReplicaIds: {} }
 }
 
-export const getPeerIds = ({ self, members }: CrdtReplica): readonly NodeId[] =>
-  members.filter((member) => member !== self)
-
 const cite = (section: string): string =>
   `Shapiro, Preguiça, Baquero & Zawirski 2011, A comprehensive study of CRDTs, ${section}`
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { runToEnd } from '../../../runtime/verdicts.ts'
-import { partitionAt } from '../testing/interventions.ts'
+import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { isolateReplicasAt, replicaOp, runCrdt, crdtScenario } from './testing/scenarios.ts'
 
@@ -151,8 +151,7 @@ describe('sets', () => {
         script: [
           partitionAt(1000, 'n3 c3', 'n1 n2 c1 c2'),
           { atMs: 3000, do: 'heal' },
-          { atMs: 3000, do: 'crash', node: 'n3' },
-          { atMs: 3100, do: 'restart', node: 'n3' },
+          ...crashAndRestart(3000, 'n3', 3100),
         ],
         workload: [replicaOp(100, 1, 'add', 'ghost'), replicaOp(2000, 1, 'remove', 'ghost')],
       })

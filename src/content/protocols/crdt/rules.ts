@@ -1,7 +1,8 @@
 import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { drawUniform } from '../../../core/engine/random.ts'
-import { crdtSpec, getPeerIds } from './definitions.ts'
+import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
+import { crdtSpec } from './definitions.ts'
 import type { Config, Decision, CrdtDisk, GossipMessage, On, DeltaBuffer, CrdtReplica } from './definitions.ts'
 import { counterValue, emptyCounter, getCounterShare, counterDelta, getIncrements } from './types/pn-counter.ts'
 import type { CounterUpdate, CounterJoinMode } from './types/pn-counter.ts'
@@ -81,7 +82,7 @@ function applyDelta(replica: CrdtReplica, event: Request, delta: CrdtState, chan
   const state = joinCrdtStates(replica.disk.state, delta, getJoinMode(event.config))
   const sessions = recordResult(replica, event, 'ok')
   return {
-    patch: storeAndBuffer(replica, { state, sessions, ...changed }, delta, getPeerIds(replica), event.config),
+    patch: storeAndBuffer(replica, { state, sessions, ...changed }, delta, getOtherMembers(replica), event.config),
     effects: [replyOk(event)],
   }
 }
@@ -232,7 +233,7 @@ const BYTES_PER_ENTRY = 20
 /** Assigns a replica id if the disk has none, and buffers the full state for every peer. */
 export function startReplica(replica: CrdtReplica, { mono, config }: On<'start'>): Decision {
   const { disk, self } = replica
-  const peers = getPeerIds(replica)
+  const peers = getOtherMembers(replica)
   // The `sum` merge is not idempotent, so the state must not be resent. Unsent deltas are lost in a crash.
   const delta = getJoinMode(config) === 'larger' ? disk.state : emptyCrdtState
   const deltaBuffers: Record<NodeId, DeltaBuffer> = {}
@@ -250,7 +251,7 @@ export function startReplica(replica: CrdtReplica, { mono, config }: On<'start'>
 export function sendGossip(replica: CrdtReplica, event: On<'gossipTimeout'>): Decision {
   const { config, random } = event
   const { patch = {}, effects = [] } = expireTombstones(replica, event) ?? {}
-  const targets = pickRandom(getPeerIds(replica), config.fanout, random())
+  const targets = pickRandom(getOtherMembers(replica), config.fanout, random())
   const messages = targets.flatMap((id) => gossipTo({ ...replica, ...patch }, id, event))
   return {
     patch:
@@ -305,7 +306,7 @@ export function handleGossip(replica: CrdtReplica, event: On<'gossip'>): Decisio
   const updated = { ...replica, ...tracked.patch }
   // The `sum` merge is not idempotent, so each update must come only from the replica that made it.
   const shouldForward = mode === 'larger' && config.rules['repeat-until-confirmed']
-  const peers = shouldForward ? getPeerIds(replica).filter((id) => id !== from) : []
+  const peers = shouldForward ? getOtherMembers(replica).filter((id) => id !== from) : []
   const merged = state === local ? {} : storeAndBuffer(updated, { state }, message.state, peers, config)
   return {
     patch: { ...tracked.patch, ...merged },

@@ -83,9 +83,6 @@ export function initSwarmMember({ self, members, disk: stored }: BootInfo<never>
 
 export const isDrone = ({ self, members }: SwarmMember): boolean => members[0] !== self
 
-export const getOtherMembers = ({ self, members }: SwarmMember): readonly NodeId[] =>
-  members.filter((id) => id !== self)
-
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const raftPaper = 'Ongaro & Ousterhout 2014, In Search of an Understandable Consensus Algorithm'
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
-import { fireTimerAt, partitionAt } from '../testing/interventions.ts'
+import { crashAndRestart, fireTimerAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
-import { crashAndRestart, runSwarm, swarmScenario } from './testing/swarm-run.ts'
+import { runSwarm, swarmScenario } from './testing/swarm-run.ts'
 
 const knobs = { withoutOrders: 'elect' } as const
 const startElection = fireTimerAt(5250, 'n2', 'silence')

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
-import { partitionAt } from '../testing/interventions.ts'
+import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
-import { crashAndRestart, swarmScenario } from './testing/swarm-run.ts'
+import { swarmScenario } from './testing/swarm-run.ts'
 
 const measure = (endMs: number, script: readonly Intervention[], withoutOrders = 'stop') =>
   runToEnd({ ...swarmScenario({ script, endMs }), knobs: { withoutOrders } }, protocol).measures

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
-import { cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
+import { crashAndRestart, cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
-import { crashAndRestart, swarmScenario } from './testing/swarm-run.ts'
+import { swarmScenario } from './testing/swarm-run.ts'
 
 /** Each scenario passes with its safety rule on and violates an invariant with the rule off. */
 

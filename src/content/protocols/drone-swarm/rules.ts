@@ -1,7 +1,7 @@
 import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros } from '../../../core/engine/protocol.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { isDrone, getOtherMembers, swarmSpec } from './definitions.ts'
+import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { isDrone, swarmSpec } from './definitions.ts'
 import type { Config, Decision, Event, SwarmMember, On, ControllerOrder } from './definitions.ts'
 
 const { note, send, startTimer, stopTimer } = swarmSpec

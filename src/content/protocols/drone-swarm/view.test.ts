@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { fireTimerAt } from '../testing/interventions.ts'
+import { crashAndRestart, fireTimerAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
-import { crashAndRestart, runSwarm } from './testing/swarm-run.ts'
+import { runSwarm } from './testing/swarm-run.ts'
 import type { SwarmRun } from './testing/swarm-run.ts'
 
 /** Returns a node's label and badge, such as `ACTS #11`. */

@@ -114,9 +114,6 @@ export function initHeartbeatNode({ self, members, disk: stored }: BootInfo<neve
   }
 }
 
-export const getHeartbeatPeers = ({ self, members }: HeartbeatNode): readonly NodeId[] =>
-  members.filter((member) => member !== self)
-
 /** Returns the accrual detector's window once it is full, or `undefined` while the fixed timeout applies. */
 export const getFullArrivalWindow = (
   { arrivals }: MonitoredPeer,

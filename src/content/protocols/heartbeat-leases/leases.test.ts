@@ -4,7 +4,7 @@ import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
 import { findViolatedChecks, clusterScenario } from '../testing/scenario-builders.ts'
-import { cutLinkAt } from '../testing/interventions.ts'
+import { crashAndRestart, cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { countWorkDone, monitorCluster, getHeldTasks } from './testing/cluster.ts'
 
@@ -90,8 +90,7 @@ describe('task leases', () => {
     const script: Intervention[] = [
       crash,
       { atMs: 1053, do: 'crash', node: 'n3' },
-      { atMs: 1055, do: 'crash', node: 'n4' },
-      { atMs: 4001, do: 'restart', node: 'n4' },
+      ...crashAndRestart(1055, 'n4', 4001),
     ]
     expect(getHeldTasks(runCluster({ script }), 'n4')).toEqual([1, 2])
   })
@@ -99,8 +98,7 @@ describe('task leases', () => {
   test('a restarted monitor keeps its assignments and waits a full lease to reassign', () => {
     const script: Intervention[] = [
       crash,
-      { atMs: 2500, do: 'crash', node: 'n1' },
-      { atMs: 2600, do: 'restart', node: 'n1' },
+      ...crashAndRestart(2500, 'n1', 2600),
       { atMs: 2550, do: 'crash', node: 'n4' },
     ]
     const run = runCluster({ script, knobs: noMargin, endMs: 4500 })

@@ -1,8 +1,9 @@
 import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { hashId, drawUniform } from '../../../core/engine/random.ts'
+import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { updateArrivalWindow, getPeerDeadlines, getOverduePeers } from './failure-detector.ts'
-import { heartbeatSpec, getHeartbeatPeers } from './definitions.ts'
+import { heartbeatSpec } from './definitions.ts'
 import type { Config, Decision, Event, HeartbeatNode, On, TaskOwners, MonitoredPeer } from './definitions.ts'
 
 const { note, send, startTimer, startTimerUntil, stopTimer } = heartbeatSpec
@@ -18,13 +19,13 @@ type Peers = HeartbeatNode['peers']
 const sendHeartbeat = (to: NodeId, mono: Micros): EngineEffect => send(to, { type: 'beat', askedAt: mono })
 
 export const broadcastHeartbeat = (context: HeartbeatNode, { mono, config }: Event): Decision => ({
-  effects: [...getHeartbeatPeers(context).map((id) => sendHeartbeat(id, mono)), startTimer('beat', config.beatMs)],
+  effects: [...getOtherMembers(context).map((id) => sendHeartbeat(id, mono)), startTimer('beat', config.beatMs)],
 })
 
 /** Starts by trusting every peer, as if it had just sent a heartbeat. */
 export function startFailureDetector(context: HeartbeatNode, { mono, config }: On<'start'>): Decision {
   const initial: MonitoredPeer = { status: 'trusted', lastHeartbeatAt: mono, via: null, probedAt: mono }
-  const peers: Peers = Object.fromEntries(getHeartbeatPeers(context).map((id) => [id, initial]))
+  const peers: Peers = Object.fromEntries(getOtherMembers(context).map((id) => [id, initial]))
   return { patch: { peers }, effects: resetSilenceTimer(peers, mono, config) }
 }
 
@@ -152,7 +153,7 @@ export function handleProbeTimeout(context: HeartbeatNode, event: On<'probeTimeo
 
 export function startMonitor(context: HeartbeatNode, event: On<'start'>): Decision {
   const { mono, config } = event
-  const workers = getHeartbeatPeers(context)
+  const workers = getOtherMembers(context)
   const detector = startFailureDetector(context, event)
   const disk = context.disk ?? assignRoundRobin(workers, config.tasks)
   // After a crash the time of the last grant is unknown, so assume that it was just now.

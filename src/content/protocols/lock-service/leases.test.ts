@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { editOp, formatFiles, lockScenario, runLockScenario } from './testing/cluster.ts'
 
@@ -84,10 +85,7 @@ describe('lock server', () => {
   test('recovers a granted lock from disk after a crash', () => {
     const run = runLockScenario({
       knobs: { workMs: 700 },
-      script: [
-        { atMs: 150, do: 'crash', node: 'n1' },
-        { atMs: 250, do: 'restart', node: 'n1' },
-      ],
+      script: crashAndRestart(150, 'n1', 250),
       workload: [editOp(100, 1, 'a'), editOp(300, 2, 'b')],
     })
     expect(formatFiles(run)).toBe('a·1 b·2')

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { editOp, lockScenario } from './testing/cluster.ts'
 
@@ -55,10 +56,7 @@ test('without `reads-carry-token`, a write between the next read and write is lo
 test('without `grants-on-disk`, a restarted lock server issues the same token twice', () => {
   const overrides: Partial<Scenario> = {
     knobs: { workMs: 300 },
-    script: [
-      { atMs: 200, do: 'crash', node: 'n1' },
-      { atMs: 250, do: 'restart', node: 'n1' },
-    ],
+    script: crashAndRestart(200, 'n1', 250),
     workload: [editOp(100, 1, 'a'), editOp(300, 2, 'b')],
   }
   expect(checkRun(overrides)).toEqual(noViolations)

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { fiveRacksForOneYear } from './testing/scenarios.ts'
+import { SCALED_YEAR_MS, fiveRacksForOneYear } from './testing/scenarios.ts'
 
 test('without `spares-are-watched`, undetected spare failures increase downtime', () => {
   const scenario = clusterScenario(protocol, fiveRacksForOneYear, {
     knobs: { afrPct: 20, ttrHours: 24 },
-    endMs: 5 * 365_250,
+    endMs: 5 * SCALED_YEAR_MS,
   })
   const runWith = (rulesOff: readonly string[]) => {
     const { verdicts, measures } = runToEnd({ ...scenario, rulesOff }, protocol)

@@ -288,3 +288,7 @@ export const formatPayload = (value: Value): string =>
 /** Formats a list as `a`, `a and b` or `a, b and c`. */
 export const joinWithAnd = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`
+
+/** Formats sequence numbers as `number 2` or `numbers 2 and 3`. */
+export const formatSeqNumbers = (list: readonly number[]): string =>
+  `number${list.length === 1 ? '' : 's'} ${joinWithAnd(list.map(String))}`

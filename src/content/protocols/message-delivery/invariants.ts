@@ -13,7 +13,7 @@ import type {
 } from '../../../core/engine/protocol.ts'
 import { serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
-import { joinWithAnd, formatPayload } from './definitions.ts'
+import { formatSeqNumbers, formatPayload } from './definitions.ts'
 import type { ChannelClient, AppliedEffect, ChannelServer } from './definitions.ts'
 
 const isServer = (node: NodeState): node is NodeState<ChannelServer> => node.role !== 'client'
@@ -106,9 +106,6 @@ function recordDelivery({ highest, holes }: DeliveryState, position: number): De
   const skipped = Array.from({ length: position - highest - 1 }, (_, i) => highest + 1 + i)
   return { highest: position, holes: [...holes, ...skipped] }
 }
-
-const formatSeqNumbers = (positions: readonly number[]): string =>
-  `number${positions.length === 1 ? '' : 's'} ${joinWithAnd(positions.map(String))}`
 
 const getKnownGaps = (server: NodeState<ChannelServer>, from: NodeId): readonly number[] =>
   server.context.disk.streams[from]?.missing ?? []

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { chargeOp, dropNth, runChannelScenario } from './testing/client-server.ts'
 
 const oneRetry = { clientRetries: 1 }
@@ -43,10 +44,7 @@ describe('at least once: a retry may be applied twice', () => {
 })
 
 describe('idempotency keys: a request is applied once', () => {
-  const restart: readonly Intervention[] = [
-    { atMs: 500, do: 'crash', node: 'n1' },
-    { atMs: 700, do: 'restart', node: 'n1' },
-  ]
+  const restart = crashAndRestart(500, 'n1', 700)
 
   test.each([
     ['the response is lost', replyLost],
@@ -66,11 +64,7 @@ describe('idempotency keys: a request is applied once', () => {
   })
 
   test('a restarted client retries with the same key', () => {
-    const script: Intervention[] = [
-      ...replyLost,
-      { atMs: 500, do: 'crash', node: 'c1' },
-      { atMs: 600, do: 'restart', node: 'c1' },
-    ]
+    const script: Intervention[] = [...replyLost, ...crashAndRestart(500, 'c1', 600)]
     const run = runChannelScenario({ ...keyed, script })
     expect([run.effects(), run.notes('resumed', 'recognised')]).toEqual([
       [100],

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { chargeOp, dropNth, channelScenario, sendOp } from './testing/client-server.ts'
 
@@ -35,7 +36,7 @@ test('without `key-with-charge`, a crash keeps the charge but loses its key', ()
   const scenario = channelScenario({
     knobs: { clientRetries: 1 },
     workload: [chargeOp(100)],
-    script: [dropNth(1, true), { atMs: 500, do: 'crash', node: 'n1' }, { atMs: 700, do: 'restart', node: 'n1' }],
+    script: [dropNth(1, true), ...crashAndRestart(500, 'n1', 700)],
   })
   expect(getViolations(scenario)).toEqual([])
   expect(getViolations(scenario, 'key-with-charge')).toEqual(['no-duplicate-effects'])
@@ -46,10 +47,7 @@ test('without `key-with-charge` and with the key first, a crash loses the charge
     channelScenario({
       knobs: { clientRetries: 1, keyComes: 'before' },
       workload: [chargeOp(100)],
-      script: [
-        { atMs, do: 'crash', node: 'n1' },
-        { atMs: 900, do: 'restart', node: 'n1' },
-      ],
+      script: crashAndRestart(atMs, 'n1', 900),
     })
   expect(getViolations(crashAt(300))).toEqual([])
   expect(getViolations(crashAt(300), 'key-with-charge')).toEqual(['acked-writes-survive'])

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { dropNth, channelScenario, runChannelScenario, sendOp } from './testing/client-server.ts'
 
@@ -102,13 +103,7 @@ describe('with acknowledgements', () => {
   })
 
   test('acknowledged and buffered messages survive a crash of either node', () => {
-    const script: Intervention[] = [
-      dropNth(2),
-      { atMs: 70, do: 'crash', node: 'n1' },
-      { atMs: 75, do: 'restart', node: 'n1' },
-      { atMs: 80, do: 'crash', node: 'c1' },
-      { atMs: 90, do: 'restart', node: 'c1' },
-    ]
+    const script: Intervention[] = [dropNth(2), ...crashAndRestart(70, 'n1', 75), ...crashAndRestart(80, 'c1', 90)]
     expect(runChannelScenario({ ...acknowledged, script }).effects()).toEqual(['m1', 'm2', 'm3'])
   })
 

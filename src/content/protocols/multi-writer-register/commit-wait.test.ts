@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { registerScenario, runRegister, registerWrite } from './testing/scenarios.ts'
 
@@ -28,10 +29,7 @@ describe('commit wait', () => {
         protocol,
       ).measures['ackLatencyMs'] ?? 0
     expect(ackLatencyMs([])).toBeGreaterThanOrEqual(900)
-    const outage = [
-      { atMs: 1500, do: 'crash', node: 'n1' },
-      { atMs: 1550, do: 'restart', node: 'n1' },
-    ] as const
+    const outage = crashAndRestart(1500, 'n1', 1550)
     expect(ackLatencyMs(outage)).toBeGreaterThanOrEqual(1400)
   })
 

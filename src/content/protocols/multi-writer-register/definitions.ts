@@ -49,9 +49,6 @@ export function initRegisterServer({ self, members, disk: saved }: BootInfo<neve
   return { self, members, disk, pendingWrites: [], commitWaits: [] }
 }
 
-export const getOtherServers = ({ self, members }: RegisterServer): readonly NodeId[] =>
-  members.filter((member) => member !== self)
-
 export const DEFAULT_KEY = 'x'
 
 /** A client request with a random tie-breaker (`lot`), a client timestamp or a causal context (`seen`). */

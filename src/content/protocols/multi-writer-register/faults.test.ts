@@ -1,6 +1,7 @@
 import { expect } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
 import type { FaultTestRun } from '../testing/fault-tolerance-suite.ts'
@@ -29,10 +30,7 @@ const overrides = ({ pick }: KeyedRng): RandomScenarioOverrides => {
     script: [
       { atMs: FAULTS_UNTIL_MS, do: 'heal', all: true },
       // A server that crashed on a full disk stays down until it is restarted.
-      ...servers.flatMap((node): Intervention[] => [
-        { atMs: FAULTS_UNTIL_MS + 1, do: 'crash', node },
-        { atMs: FAULTS_UNTIL_MS + 2, do: 'restart', node },
-      ]),
+      ...servers.flatMap((node): Intervention[] => crashAndRestart(FAULTS_UNTIL_MS + 1, node, FAULTS_UNTIL_MS + 2)),
     ],
   }
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { runRegister, registerRead, registerWrite } from './testing/scenarios.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 
 test('acknowledges a write locally and replicates it asynchronously', () => {
   const run = runRegister({ workload: [registerWrite(100, 'n1', 'red')] })
@@ -18,10 +19,7 @@ test('repairs a lost `replicate` message with the next sync', () => {
 test('a restarted server keeps its stored versions and catches up', () => {
   const run = runRegister({
     workload: [registerWrite(100, 'n1', 'red'), registerWrite(600, 'n1', 'blue')],
-    script: [
-      { atMs: 500, do: 'crash', node: 'n2' },
-      { atMs: 900, do: 'restart', node: 'n2' },
-    ],
+    script: crashAndRestart(500, 'n2', 900),
   })
   expect(run.versions('n2', 900)).toEqual(['red 102 ms'])
   expect(run.versions('n2')).toEqual(['blue 602 ms'])

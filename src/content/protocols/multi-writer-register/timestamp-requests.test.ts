@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { runRegister, registerWrite } from './testing/scenarios.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 
 const skewedNodes = [{ id: 'n1', clock: { offsetMs: 5000 } }, { id: 'n2' }]
 const twoWrites = [registerWrite(100, 'n1', 'first'), registerWrite(2100, 'n2', 'second')]
@@ -75,10 +76,7 @@ describe('sequencer', () => {
     const run = runRegister({
       knobs: { order: 'sequencer' },
       workload: [...twoWrites, registerWrite(3500, 'n2', 'third')],
-      script: [
-        { atMs: 1000, do: 'crash', node: 'n1' },
-        { atMs: 3300, do: 'restart', node: 'n1' },
-      ],
+      script: crashAndRestart(1000, 'n1', 3300),
     })
     expect(run.outcomes()).toEqual(['ok@4', 'unknown@1000', 'ok@24'])
     expect(run.versions('n1')).toEqual(['third #2'])

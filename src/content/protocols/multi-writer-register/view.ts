@@ -29,11 +29,7 @@ function keyItem([key, versions]: readonly [string, readonly RegisterVersion[]])
   return {
     at: key,
     text: versions.map(({ value }) => formatRegisterValue(value)).join(' | '),
-    ...(only && !second && { version: formatVersionClock(only), op: only.op }),
-    ...(only &&
-      !second && {
-        shortVersion: only.stamp.kind === 'vector' ? formatVersionClock(only) : formatTimestamp(only.stamp),
-      }),
+    ...(only && !second && { version: formatVersionClock(only), op: only.op, shortVersion: formatVersionClock(only) }),
     description: versions.map((version) => describeVersion(key, version)).join(' '),
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { partitionAt } from '../testing/interventions.ts'
+import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
 import { runStoreScenario } from './testing/harness.ts'
 
 const orderOp = (atMs: number, value: string, to = 'n1'): OpSpec => ({
@@ -12,10 +12,7 @@ const orderOp = (atMs: number, value: string, to = 'n1'): OpSpec => ({
   value,
   to,
 })
-const outage: readonly Intervention[] = ['n1', 'n2'].flatMap((node) => [
-  { atMs: 1500, do: 'crash', node },
-  { atMs: 2000, do: 'restart', node },
-])
+const outage: readonly Intervention[] = ['n1', 'n2'].flatMap((node) => crashAndRestart(1500, node, 2000))
 const threeSales = [orderOp(100, 'Ana'), orderOp(700, 'Ben'), orderOp(1400, 'Chi')]
 
 const afterOutage = (knobs: Scenario['knobs'], overrides: Partial<Scenario> = {}) =>
@@ -65,10 +62,7 @@ test('a restart does not restore a call that only a removed host executed', () =
     script: [
       partitionAt(305, 'n1 c1', 'n2 n3'),
       { atMs: 2000, do: 'heal' },
-      ...['n1', 'n2', 'n3'].flatMap((node): readonly Intervention[] => [
-        { atMs: 3000, do: 'crash', node },
-        { atMs: 3500, do: 'restart', node },
-      ]),
+      ...['n1', 'n2', 'n3'].flatMap((node): readonly Intervention[] => crashAndRestart(3000, node, 3500)),
     ],
   })
   expect(run.rows('n1', 'seat', 2900)).toBe('1·Ana 2·Ghost')
@@ -79,10 +73,7 @@ test('a host that rejoins a running cluster replaces its disk data with the clus
   const run = runStoreScenario({
     knobs: { commandLog: 'sync' },
     workload: [orderOp(100, 'Ana'), orderOp(2500, 'Ben')],
-    script: [
-      { atMs: 305, do: 'crash', node: 'n2' },
-      { atMs: 3005, do: 'restart', node: 'n2' },
-    ],
+    script: crashAndRestart(305, 'n2', 3005),
   })
   expect(run.notes('restores', 'copies')).toEqual(['restores n2@3005', 'copies n2@3045'])
   expect(run.rows('n2', 'seat')).toBe('1·Ana 2·Ben')

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { cutLinkAt, partitionAt } from '../testing/interventions.ts'
+import { crashAndRestart, cutLinkAt, partitionAt } from '../testing/interventions.ts'
 import { runStoreScenario } from './testing/harness.ts'
 
 /** Every host has all partitions, so only partition detection decides which hosts continue. */
@@ -92,10 +92,7 @@ test('a cut link between two of three hosts removes one host', () => {
 })
 
 describe('a restarted host', () => {
-  const restartN2: readonly Intervention[] = [
-    { atMs: 305, do: 'crash', node: 'n2' },
-    { atMs: 805, do: 'restart', node: 'n2' },
-  ]
+  const restartN2 = crashAndRestart(305, 'n2', 805)
 
   test('rejoins under a new, highest id', () => {
     const run = runWith(3, [...restartN2])
@@ -105,10 +102,7 @@ describe('a restarted host', () => {
   })
 
   test('rejoins only after its previous incarnation has timed out', () => {
-    const run = runWith(3, [
-      { atMs: 305, do: 'crash', node: 'n2' },
-      { atMs: 306, do: 'restart', node: 'n2' },
-    ])
+    const run = runWith(3, crashAndRestart(305, 'n2', 306))
     expect(run.states(450)).toEqual(['serving 3', 'joining', 'serving 3'])
     expect(run.states()).toEqual(['serving 3', 'serving 3', 'serving 3'])
   })
@@ -117,10 +111,7 @@ describe('a restarted host', () => {
     const run = runStoreScenario({
       knobs: { heartbeatMs: 50, timeoutMs: 400 },
       network: { delayMs: [80, 80] },
-      script: [
-        { atMs: 305, do: 'crash', node: 'n2' },
-        { atMs: 1505, do: 'restart', node: 'n2' },
-      ],
+      script: crashAndRestart(305, 'n2', 1505),
     })
     expect(run.states()).toEqual(['serving 2', 'serving 2'])
   })

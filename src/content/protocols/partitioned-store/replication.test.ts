@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { OpSpec } from '../../../core/engine/scenario.ts'
-import { cutLinkAt, partitionAt } from '../testing/interventions.ts'
+import { crashAndRestart, cutLinkAt, partitionAt } from '../testing/interventions.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { runStoreScenario, storeScenario } from './testing/harness.ts'
@@ -135,8 +135,7 @@ describe('K-safety', () => {
       nodes: 3,
       workload: [orderOp(100)],
       script: [
-        { atMs: 305, do: 'crash', node: 'n2' },
-        { atMs: 1505, do: 'restart', node: 'n2' },
+        ...crashAndRestart(305, 'n2', 1505),
         cutLinkAt(1506, 'n1', 'n2', true),
         { atMs: 1507, do: 'heal', from: 'n1', to: 'n2' },
         { atMs: 1508, do: 'drop', from: 'n1', to: 'n2', type: 'copy' },
@@ -151,10 +150,7 @@ describe('K-safety', () => {
 test('a restarted host starts empty and receives the whole partition', () => {
   const run = runStoreScenario({
     workload: [orderOp(100), orderOp(1500, 'Ben')],
-    script: [
-      { atMs: 305, do: 'crash', node: 'n2' },
-      { atMs: 2005, do: 'restart', node: 'n2' },
-    ],
+    script: crashAndRestart(305, 'n2', 2005),
   })
   expect(run.notes('comesBack', 'copies')).toEqual(['comesBack n2@2005', 'copies n2@2045'])
   expect(run.rows('n2', 'seat')).toBe('1·Ana 2·Ben')

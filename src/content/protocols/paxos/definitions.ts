@@ -158,6 +158,3 @@ export type Config = ConfigOf<typeof paxosSpec>
 export type Event = EventOf<typeof paxosSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 export type Decision = DecisionOf<PaxosServer>
-
-export const getPaxosPeers = ({ self, members }: PaxosServer): readonly NodeId[] =>
-  members.filter((member) => member !== self)

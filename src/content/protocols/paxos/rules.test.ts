@@ -3,7 +3,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { findViolatedChecks, clusterScenario } from '../testing/scenario-builders.ts'
-import { cutLinkAt } from '../testing/interventions.ts'
+import { crashAndRestart, cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 
 /** Client c1 sends to n1, and c2 to n3. Latency is 10 ms between servers and 2 ms to clients. */
@@ -75,19 +75,13 @@ describe('§2.4 progress', () => {
   })
 })
 
+const restart = crashAndRestart(200, 'n2', 210)
+
 test('§2.5 an acceptor keeps its promise and accepted proposal across a restart', () => {
-  const restart: Intervention[] = [
-    { atMs: 200, do: 'crash', node: 'n2' },
-    { atMs: 210, do: 'restart', node: 'n2' },
-  ]
   expect(runScenario({ workload: redThenBlue, script: [cutN1N3, ...restart] }).responses()).toEqual(['red', 'red'])
 })
 
 describe('two values are chosen without the safety rule', () => {
-  const restart: Intervention[] = [
-    { atMs: 200, do: 'crash', node: 'n2' },
-    { atMs: 210, do: 'restart', node: 'n2' },
-  ]
   /** Delays n1's accept request until n2 has made its promise to n3. */
   const delayAccept: Intervention = {
     atMs: 100,

@@ -1,12 +1,12 @@
 import type { EngineEffect, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getPaxosPeers, paxosSpec } from './definitions.ts'
+import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { paxosSpec } from './definitions.ts'
 import type { WaitingClient, Config, Decision, Event, On, PaxosMessage, Proposal, PaxosServer } from './definitions.ts'
 
 const { note, send, startTimer, stopTimer } = paxosSpec
 
 const broadcast = (server: PaxosServer, message: PaxosMessage): readonly EngineEffect[] =>
-  getPaxosPeers(server).map((id) => send(id, message))
+  getOtherMembers(server).map((id) => send(id, message))
 
 const formatValue = (value: Value): string => String(value)
 

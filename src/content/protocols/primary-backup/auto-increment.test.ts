@@ -6,7 +6,7 @@ import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
 import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { writeOp } from '../testing/scenario-builders.ts'
-import { partitionAt } from '../testing/interventions.ts'
+import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
 import type { PrimaryBackupRun } from './testing/test-run.ts'
@@ -75,8 +75,7 @@ describe('a retried insert', () => {
   test('creates no second row while the first is still waiting to commit', () => {
     const script: Intervention[] = [
       partitionAt(50, 'n1 c1', 'n2 n3'),
-      { atMs: 120, do: 'crash', node: 'n1' },
-      { atMs: 130, do: 'restart', node: 'n1' },
+      ...crashAndRestart(120, 'n1', 130),
       { atMs: 1010, do: 'heal' },
     ]
     const retrying = { ack: 'majority', clientTimeoutMs: 300, clientRetries: 5 } as const

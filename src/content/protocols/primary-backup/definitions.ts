@@ -134,9 +134,6 @@ export function initDatabaseServer({ self, members, disk: saved }: BootInfo<neve
   return { self, members, disk, knownPrimary: null, lastHeardAt: 0, commitIndex: 0, votes: [], primaryState: null }
 }
 
-export const getOtherMembers = ({ self, members }: DatabaseServer): readonly NodeId[] =>
-  members.filter((member) => member !== self)
-
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 
 export const primaryBackupSpec = protocolSpec({

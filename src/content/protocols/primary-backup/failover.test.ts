@@ -1,14 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { writeOp } from '../testing/scenario-builders.ts'
-import { cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
+import { isolateAt, restartAt, crashAt, cutLinkAt, fireTimerAt } from '../testing/interventions.ts'
 import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
 
-const crash = (atMs: number, node: string): Intervention => ({ atMs, do: 'crash', node })
-const restart = (atMs: number, node: string): Intervention => ({ atMs, do: 'restart', node })
 const heal = (atMs: number): Intervention => ({ atMs, do: 'heal' })
-const isolate = (atMs: number, node: string) =>
-  partitionAt(atMs, node, ['n1', 'n2', 'n3'].filter((id) => id !== node).join(' '))
 /** Fires a node's failure detector, so that a test can choose which node times out first. */
 const detect = (atMs: number, node: string) => fireTimerAt(atMs, node, 'detect')
 
@@ -20,7 +16,7 @@ test('the first server starts as the primary of epoch 1', () => {
 
 describe('manual failover', () => {
   test('a backup reports a failed primary once and waits for an operator', () => {
-    const run = runPrimaryBackup({ script: [crash(1000, 'n1')] })
+    const run = runPrimaryBackup({ script: [crashAt(1000, 'n1')] })
     expect(run.notes()).toEqual(['waitsForOperator n2@1510', 'waitsForOperator n3@1510'])
     expect(run.role('n2')).toBe('backup E1')
   })
@@ -32,7 +28,7 @@ describe('manual failover', () => {
       { atMs: 1100, client: 'c1', op: 'read', key: 'x', to: 'n2' },
       { atMs: 1200, client: 'c1', op: 'read', key: 'y', to: 'n2' },
     ]
-    const run = runPrimaryBackup({ script: [crash(1000, 'n1'), promoteAt(1050, 'n2')], workload })
+    const run = runPrimaryBackup({ script: [crashAt(1000, 'n1'), promoteAt(1050, 'n2')], workload })
     expect(run.responses()).toEqual([undefined, undefined, 1, 2])
     expect(run.log('n2')).toEqual(['1·1', '2·1', '–·2'])
     expect([run.role('n2'), run.role('n3'), run.server('n3').knownPrimary]).toEqual(['primary E2', 'backup E2', 'n2'])
@@ -40,7 +36,7 @@ describe('manual failover', () => {
 
   test('a restarted primary resumes its role', () => {
     const run = runPrimaryBackup({
-      script: [crash(1000, 'n1'), restart(1300, 'n1')],
+      script: [crashAt(1000, 'n1'), restartAt(1300, 'n1')],
       workload: [writeOp(100, 1), writeOp(1400, 2)],
     })
     expect(run.role('n1')).toBe('primary E1')
@@ -57,14 +53,20 @@ describe('manual failover', () => {
   })
 
   test('a restarted primary steps down when it learns that it was replaced', () => {
-    const script = [crash(1000, 'n1'), promoteAt(1100, 'n2'), restart(1300, 'n1')]
+    const script = [crashAt(1000, 'n1'), promoteAt(1100, 'n2'), restartAt(1300, 'n1')]
     const run = runPrimaryBackup({ script })
     expect(run.role('n1')).toBe('backup E2')
     expect(run.notes('gaveWay')).toEqual(['gaveWay n1@1310'])
   })
 
   test('two servers that are promoted concurrently get different epochs', () => {
-    const script = [isolate(1000, 'n3'), crash(1000, 'n1'), promoteAt(1100, 'n2'), promoteAt(1100, 'n3'), heal(2000)]
+    const script = [
+      isolateAt(1000, 'n3'),
+      crashAt(1000, 'n1'),
+      promoteAt(1100, 'n2'),
+      promoteAt(1100, 'n3'),
+      heal(2000),
+    ]
     const run = runPrimaryBackup({ script })
     expect([run.role('n2', 1500), run.role('n3', 1500)]).toEqual(['primary E2', 'primary E3'])
     expect([run.role('n2'), run.role('n3')]).toEqual(['backup E3', 'primary E3'])
@@ -84,7 +86,7 @@ describe('automatic failover', () => {
   test('runs a pre-vote and an election, then appends a no-op entry', () => {
     const run = runPrimaryBackup({
       knobs,
-      script: [crash(1000, 'n1'), detect(1425, 'n2')],
+      script: [crashAt(1000, 'n1'), detect(1425, 'n2')],
       workload: [writeOp(100, 1)],
     })
     expect(run.notes()).toEqual([
@@ -105,7 +107,7 @@ describe('automatic failover', () => {
       ['n1', 'n2'],
       ['n3', 'n4', 'n5'],
     ]
-    const script: Intervention[] = [{ atMs: 1000, do: 'partition', sides }, crash(1001, 'n1')]
+    const script: Intervention[] = [{ atMs: 1000, do: 'partition', sides }, crashAt(1001, 'n1')]
     const run = runPrimaryBackup({ nodes: 5, knobs, script })
     expect(run.role('n2')).toBe('candidate.dryRun E1')
     expect(run.notes('elected')).toHaveLength(1)
@@ -113,7 +115,7 @@ describe('automatic failover', () => {
   })
 
   test('a server that returns from a partition does not depose the primary', () => {
-    const run = runPrimaryBackup({ knobs, script: [isolate(1000, 'n3'), heal(4000)] })
+    const run = runPrimaryBackup({ knobs, script: [isolateAt(1000, 'n3'), heal(4000)] })
     expect(run.role('n3', 3999)).toBe('candidate.dryRun E1')
     expect(['n1', 'n2', 'n3'].map((id) => run.role(id))).toEqual(['primary E1', 'backup E1', 'backup E1'])
   })
@@ -130,7 +132,7 @@ describe('automatic failover', () => {
   })
 
   test('§5.4.1 denies a vote to a candidate that is missing entries', () => {
-    const script = [isolate(1000, 'n3'), crash(1500, 'n1'), heal(1510), detect(1905, 'n3')]
+    const script = [isolateAt(1000, 'n3'), crashAt(1500, 'n1'), heal(1510), detect(1905, 'n3')]
     const run = runPrimaryBackup({ knobs: { ...knobs, ack: 'majority' }, script, workload: [writeOp(1100, 1)] })
     expect(run.notes('refusesBehind')).toEqual(['refusesBehind n2@1915'])
     expect(run.notes('elected')).toEqual([expect.stringContaining('elected n2')])
@@ -139,13 +141,13 @@ describe('automatic failover', () => {
 
   test('§5.2 votes at most once per epoch, even across a crash', () => {
     const script: Intervention[] = [
-      crash(100, 'n1'),
-      restart(110, 'n1'),
+      crashAt(100, 'n1'),
+      restartAt(110, 'n1'),
       cutLinkAt(150, 'n1', 'n2'),
       promoteAt(200, 'n2'),
       promoteAt(205, 'n1'),
-      crash(211, 'n3'),
-      restart(212, 'n3'),
+      crashAt(211, 'n3'),
+      restartAt(212, 'n3'),
     ]
     const run = runPrimaryBackup({ knobs, script, endMs: 400 })
     expect(run.notes('votes', 'refusesTaken', 'elected')).toEqual([
@@ -157,9 +159,9 @@ describe('automatic failover', () => {
 
   test('counts a duplicated vote once', () => {
     const script: Intervention[] = [
-      crash(900, 'n1'),
-      crash(900, 'n4'),
-      crash(900, 'n5'),
+      crashAt(900, 'n1'),
+      crashAt(900, 'n4'),
+      crashAt(900, 'n5'),
       { atMs: 1420, do: 'duplicate', from: 'n3', to: 'n2', type: 'vote' },
       detect(1420, 'n2'),
     ]
@@ -169,7 +171,7 @@ describe('automatic failover', () => {
   })
 
   test('a primary that loses contact with a majority steps down and stops serving', () => {
-    const script = [isolate(1000, 'n1'), heal(4000)]
+    const script = [isolateAt(1000, 'n1'), heal(4000)]
     const workload = [writeOp(1500, 1, { to: 'n1' }), writeOp(2500, 2, { to: 'n1' }), writeOp(4500, 3, { to: 'n1' })]
     const run = runPrimaryBackup({ knobs, script, workload })
     expect(run.notes('steppedDown')).toEqual(['steppedDown n1@1920'])
@@ -179,7 +181,7 @@ describe('automatic failover', () => {
   })
 
   test('the earlier member wins concurrent pre-votes, which avoids a split vote', () => {
-    const script = [crash(1000, 'n1'), detect(1420, 'n3'), detect(1425, 'n2')]
+    const script = [crashAt(1000, 'n1'), detect(1420, 'n3'), detect(1425, 'n2')]
     const run = runPrimaryBackup({ knobs, script })
     expect(run.notes('refusesRival', 'standsBack', 'elected')).toEqual([
       'refusesRival n2@1430',
@@ -189,7 +191,7 @@ describe('automatic failover', () => {
   })
 
   test('a primary of three servers stays primary while one backup responds', () => {
-    const run = runPrimaryBackup({ knobs, script: [isolate(1000, 'n3'), crash(1100, 'n3')] })
+    const run = runPrimaryBackup({ knobs, script: [isolateAt(1000, 'n3'), crashAt(1100, 'n3')] })
     expect(run.role('n1')).toBe('primary E1')
   })
 
@@ -203,7 +205,7 @@ describe('automatic failover', () => {
   })
 
   test('every server restarts as a backup', () => {
-    const script = ['n1', 'n2', 'n3'].flatMap((id) => [crash(1000, id), restart(1100, id)])
+    const script = ['n1', 'n2', 'n3'].flatMap((id) => [crashAt(1000, id), restartAt(1100, id)])
     const run = runPrimaryBackup({ knobs, script })
     expect(run.role('n1', 1200)).toBe('backup E1')
     expect(run.notes('elected')).toHaveLength(1)
@@ -224,7 +226,7 @@ describe('a full disk', () => {
     const knobs = { failover: 'automatic' } as const
     const run = runPrimaryBackup({
       knobs,
-      script: [crash(100, 'n1'), full(110, 'n3', true), promoteAt(200, 'n2')],
+      script: [crashAt(100, 'n1'), full(110, 'n3', true), promoteAt(200, 'n2')],
       endMs: 500,
     })
     expect([run.role('n2'), run.node('n3').state.up]).toEqual(['candidate.election E2', 'down'])
@@ -232,7 +234,7 @@ describe('a full disk', () => {
   })
 
   test('the server resumes after space is freed and it is restarted', () => {
-    const script = [full(50, 'n1', true), full(500, 'n1', false), restart(700, 'n1')]
+    const script = [full(50, 'n1', true), full(500, 'n1', false), restartAt(700, 'n1')]
     const run = runPrimaryBackup({ script, workload: [writeOp(100, 1), writeOp(1500, 2)] })
     expect(run.outcomes()).toEqual(['unknown@1000', 'ok@8'])
     expect(run.log('n2')).toEqual(['2·1'])
@@ -243,7 +245,7 @@ test('a primary that steps down for a candidate with a shorter log is re-elected
   const run = runPrimaryBackup({
     knobs: { failover: 'automatic' },
     workload: [writeOp(200, 1)],
-    script: [crash(100, 'n3'), promoteAt(200, 'n2')],
+    script: [crashAt(100, 'n3'), promoteAt(200, 'n2')],
   })
   expect(run.role('n1', 300)).toBe('backup E2')
   expect(['n1', 'n2'].map((id) => run.role(id))).toEqual(['primary E3', 'backup E3'])

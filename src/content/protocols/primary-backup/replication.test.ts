@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { toChunkedList } from '../../../core/engine/chunked-list.ts'
 import { writeOp } from '../testing/scenario-builders.ts'
-import { partitionAt } from '../testing/interventions.ts'
+import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
 import { replayLog } from './log.ts'
 import { getReplicatedLength } from './rules/primary.ts'
 import { initDatabaseServer } from './definitions.ts'
@@ -134,10 +134,7 @@ describe('log shipping', () => {
   })
 
   test('a restarted backup catches up', () => {
-    const script: Intervention[] = [
-      { atMs: 50, do: 'crash', node: 'n2' },
-      { atMs: 2050, do: 'restart', node: 'n2' },
-    ]
+    const script = crashAndRestart(50, 'n2', 2050)
     const workload = [{ ...writeOp(0, 1), every: 10, untilMs: 2000 }]
     const run = runPrimaryBackup({ script, workload })
     expect(run.log('n2', 2050)).toHaveLength(4)
@@ -192,8 +189,7 @@ describe('sync', () => {
     const script: Intervention[] = [
       { atMs: 20, do: 'op', op: 'reconfigure', node: 'n1', value: ['N2', 'n1', 'nobody'] },
       crashN3,
-      { atMs: 60, do: 'crash', node: 'n1' },
-      { atMs: 70, do: 'restart', node: 'n1' },
+      ...crashAndRestart(60, 'n1', 70),
     ]
     const run = runPrimaryBackup({ knobs: { ack: 'sync' }, script, workload: [writeOp(100, 1)] })
     expect(run.server('n1').disk.syncStandbys).toEqual(['n2'])

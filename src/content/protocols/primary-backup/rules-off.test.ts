@@ -3,7 +3,7 @@ import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
 import { clusterScenario, writeOp } from '../testing/scenario-builders.ts'
-import { cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
+import { isolateAt, cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { promoteAt } from './testing/test-run.ts'
 
@@ -32,13 +32,10 @@ test("`fencing`: two primaries overwrite each other's entries on a shared backup
 })
 
 describe('`majority-to-promote`', () => {
-  const isolate = (atMs: number, node: string) =>
-    partitionAt(atMs, node, ['n1', 'n2', 'n3'].filter((id) => id !== node).join(' '))
-
   test('a partitioned backup promotes itself and rolls back an acknowledged write', () => {
     const scenario = clusterScenario(protocol, {
       knobs: { ack: 'majority', failover: 'automatic' },
-      script: [isolate(500, 'n3'), { atMs: 2500, do: 'heal' }],
+      script: [isolateAt(500, 'n3'), { atMs: 2500, do: 'heal' }],
       workload: [writeOp(1500, 1)],
     })
     expect(runWithout(scenario)).toEqual(nothingLost)

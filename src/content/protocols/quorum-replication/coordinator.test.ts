@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { OpSpec } from '../../../core/engine/scenario.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
 import type { QuorumNode } from './definitions.ts'
 import { protocol } from './protocol.ts'
@@ -79,8 +80,7 @@ describe('versions (Lynch & Shvartsman 1997)', () => {
       script: [
         { atMs: 150, do: 'hold', from: 'n1', to: 'n2', type: 'put', forMs: 1000 },
         { atMs: 150, do: 'hold', from: 'n1', to: 'n3', type: 'put', forMs: 1000 },
-        { atMs: 250, do: 'crash', node: 'n1' },
-        { atMs: 260, do: 'restart', node: 'n1' },
+        ...crashAndRestart(250, 'n1', 260),
       ],
       knobs: { clientTimeoutMs: 100 },
     })

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { findViolatedChecks, clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
@@ -55,8 +56,7 @@ test('`stored-before-ack`: a replica loses an acknowledged write in a crash', ()
     workload: [writeOp(100, 1), writeOp(200, 2), readOp(300, { client: 'c2' })],
     script: [
       { atMs: 150, do: 'hold', from: 'c1', to: 'n3', type: 'put', forMs: 500 },
-      { atMs: 250, do: 'crash', node: 'n2' },
-      { atMs: 260, do: 'restart', node: 'n2' },
+      ...crashAndRestart(250, 'n2', 260),
     ],
   })
   expect(violationsWithout(scenario)).toEqual([])

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { NodeView } from '../../../core/engine/world.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
 import type { QuorumNode } from './definitions.ts'
 import { protocol } from './protocol.ts'
@@ -118,12 +119,7 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
   })
 
   test('hints survive a coordinator crash', () => {
-    const script: Intervention[] = [
-      partition,
-      { atMs: 1000, do: 'crash', node: 'n1' },
-      { atMs: 1100, do: 'restart', node: 'n1' },
-      heal,
-    ]
+    const script: Intervention[] = [partition, ...crashAndRestart(1000, 'n1', 1100), heal]
     const run = runQuorum({ knobs, workload: [writeOp(100, 1), writeOp(600, 2)], clients: 3, script })
     expect(run.copies()).toEqual(['2 · v2', '2 · v2', '2 · v2'])
   })

@@ -1,18 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { raftTable, testCases } from '../../../testing/test-cases.ts'
-import type { Config } from './definitions.ts'
 import { readKey } from './state-machine.ts'
-import { RaftHarness, createRaftConfig } from './testing/harness.ts'
-
-/** Creates the leader of three servers, with its no-op entry committed. */
-function createLeader(readMode: Config['readMode'] = 'log', off: string[] = []): RaftHarness {
-  const server = new RaftHarness({ config: createRaftConfig({ readMode, off }) }).winElection()
-  return server.receive('n2', server.successReply(1))
-}
-
-/** Makes n2 acknowledge the leader's whole log. */
-const ackAll = (server: RaftHarness): RaftHarness =>
-  server.receive('n2', server.successReply(server.context.log.length))
+import { ackAll, createLeader, RaftHarness, createRaftConfig } from './testing/harness.ts'
 
 describe('§8 clients', () => {
   test('responds to a request only once its entry is committed', () => {

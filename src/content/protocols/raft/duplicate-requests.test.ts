@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { readOp, writeOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { campaignAt, raftScenario } from './testing/scenarios.ts'
@@ -22,10 +22,7 @@ const request = (attempt = 1) => {
   return { type: 'request', from: 'c1', message }
 }
 
-const restart: readonly Intervention[] = [
-  { atMs: 300, do: 'crash', node: 'n1' },
-  { atMs: 400, do: 'restart', node: 'n1' },
-]
+const restart = crashAndRestart(300, 'n1', 400)
 
 test.each([
   ['arrives after the server became leader', []],

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { appendOp, campaignAt, raftScenario } from './testing/scenarios.ts'
-import { RaftHarness, createRaftConfig } from './testing/harness.ts'
+import { createLeader, RaftHarness, createRaftConfig } from './testing/harness.ts'
 import type { RaftRpc } from './definitions.ts'
 
 /** Cluster membership changes (Ongaro's thesis, chapter 4). */
@@ -42,12 +42,6 @@ describe('§4.1 a server uses the latest configuration in its log', () => {
 })
 
 describe('§4.1 a leader changes one server at a time', () => {
-  /** Creates a leader whose no-op entry is committed. */
-  const createLeader = () => {
-    const server = new RaftHarness().winElection()
-    return server.receive('n2', server.successReply(1))
-  }
-
   test('starts the next change once the previous one is committed', () => {
     const server = createLeader().reconfigure('n1 n2 n3 n4 n5')
     expect(server.context.members).toEqual(parseIds('n1 n2 n3 n4'))

@@ -20,6 +20,17 @@ const discoversHigherTerm = {
   appendEntriesReply: { guard: 'mustStepDown', target: 'follower', actions: 'adoptTerm' },
 } as const
 
+/** Transitions shared by `preCandidate` and `candidate`. */
+const whileCampaigning = {
+  appendEntries: [
+    { guard: 'isFromCurrentLeader', target: 'follower', actions: 'handleAppendEntries' },
+    { actions: 'rejectAppendEntries' },
+  ],
+  appendEntriesReply: discoversHigherTerm.appendEntriesReply,
+  request: { actions: 'redirectClient' },
+  op: { actions: 'rejectReconfigure' },
+} as const
+
 /** Raft (Ongaro & Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014, and Ongaro's 2014 thesis). */
 export const protocol = defineProtocol(
   raftSpec,
@@ -117,13 +128,7 @@ export const protocol = defineProtocol(
               discoversHigherTerm.requestVoteReply,
               { guard: 'isCurrentPreVoteReply', actions: 'handleRequestVoteReply' },
             ],
-            appendEntries: [
-              { guard: 'isFromCurrentLeader', target: 'follower', actions: 'handleAppendEntries' },
-              { actions: 'rejectAppendEntries' },
-            ],
-            appendEntriesReply: discoversHigherTerm.appendEntriesReply,
-            request: { actions: 'redirectClient' },
-            op: { actions: 'rejectReconfigure' },
+            ...whileCampaigning,
           },
         },
         candidate: {
@@ -142,13 +147,7 @@ export const protocol = defineProtocol(
               discoversHigherTerm.requestVoteReply,
               { guard: 'isCurrentVoteReply', actions: 'handleRequestVoteReply' },
             ],
-            appendEntries: [
-              { guard: 'isFromCurrentLeader', target: 'follower', actions: 'handleAppendEntries' },
-              { actions: 'rejectAppendEntries' },
-            ],
-            appendEntriesReply: discoversHigherTerm.appendEntriesReply,
-            request: { actions: 'redirectClient' },
-            op: { actions: 'rejectReconfigure' },
+            ...whileCampaigning,
           },
         },
         leader: {

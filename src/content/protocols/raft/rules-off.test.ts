@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
 import { findViolatedChecks } from '../testing/scenario-builders.ts'
-import { partitionAt } from '../testing/interventions.ts'
+import { crashAndRestart, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { appendOp, campaignAt, raftScenario } from './testing/scenarios.ts'
 
@@ -19,12 +19,7 @@ test('`vote-once-per-term`: two candidates of one term both win', () => {
 
 test('`vote-is-durable`: a voter that restarts votes again in the same term', () => {
   const scenario = raftScenario({
-    script: [
-      campaignAt(10, 'n1'),
-      campaignAt(15, 'n2'),
-      { atMs: 21, do: 'crash', node: 'n3' },
-      { atMs: 22, do: 'restart', node: 'n3' },
-    ],
+    script: [campaignAt(10, 'n1'), campaignAt(15, 'n2'), ...crashAndRestart(21, 'n3', 22)],
   })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'vote-is-durable')).toContain('one-leader-per-term')

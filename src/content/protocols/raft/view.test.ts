@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { RaftHarness, createRaftConfig } from './testing/harness.ts'
+import { ackAll, createLeader, RaftHarness } from './testing/harness.ts'
 import { visuals } from './view.ts'
 
 const getItems = ({ state }: RaftHarness, key: 'log' | 'store') =>
@@ -9,23 +9,14 @@ const getItems = ({ state }: RaftHarness, key: 'log' | 'store') =>
 const describeStore = (server: RaftHarness) =>
   getItems(server, 'store').map(({ at, text, op }) => `${at} = ${text} by ${op}`)
 
-/** Creates the leader of three servers, with its no-op entry committed. */
-const createLeader = () => {
-  const server = new RaftHarness({ config: createRaftConfig() }).winElection()
-  return server.receive('n2', server.successReply(1))
-}
-
-/** Makes n2 acknowledge the leader's whole log. */
-const commit = (server: RaftHarness) => server.receive('n2', server.successReply(server.context.log.length))
-
 describe('the state machine visual', () => {
   test('§5.3 shows committed writes only', () => {
     const server = createLeader().request('c1', 'a', 'write', 'x', 1, 1)
     expect(describeStore(server)).toEqual([])
-    commit(server)
+    ackAll(server)
     expect(describeStore(server)).toEqual(['x = 1 by a'])
     expect(describeStore(server.request('c1', 'b', 'write', 'x', 2, 2))).toEqual(['x = 1 by a'])
-    expect(getItems(commit(server), 'store')).toEqual([
+    expect(getItems(ackAll(server), 'store')).toEqual([
       { at: 'x', text: '2', state: 'sure', description: 'x = 2, by entry 3, of term 1; committed.', op: 'b' },
     ])
   })
@@ -33,7 +24,7 @@ describe('the state machine visual', () => {
   test('attributes a value to its write, not to a later read or failed cas', () => {
     const server = createLeader()
     const execute = (id: string, op: string, key: string, value: unknown, serial: number) =>
-      commit(server.request('c1', id, op, key, value as never, serial))
+      ackAll(server.request('c1', id, op, key, value as never, serial))
     execute('a', 'write', 'x', 1, 1)
     execute('b', 'cas', 'x', [1, 2], 2)
     execute('c', 'cas', 'x', [1, 3], 3)

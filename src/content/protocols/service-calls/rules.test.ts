@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { NodeSpec, OpSpec, Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
@@ -198,10 +199,7 @@ describe('a directory address', () => {
   })
 
   test('is lost from the cache in a crash', () => {
-    const restart: Scenario['script'] = [
-      { atMs: 1700, do: 'crash', node: 'shop' },
-      { atMs: 1800, do: 'restart', node: 'shop' },
-    ]
+    const restart = crashAndRestart(1700, 'shop', 1800)
     expect(countCallsWithTtl(5000, restart)).toEqual([2, 2, 1])
   })
 })

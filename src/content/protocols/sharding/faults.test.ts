@@ -1,6 +1,7 @@
 import { expect } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
 import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
@@ -48,10 +49,7 @@ const options: FaultTestOptions = {
     script: [
       ...randomMapChanges(rng),
       // Restarts any server that crashed on a full disk.
-      ...SERVERS.flatMap((node): Intervention[] => [
-        { atMs: FAULTS_UNTIL_MS, do: 'crash', node },
-        { atMs: FAULTS_UNTIL_MS, do: 'restart', node },
-      ]),
+      ...SERVERS.flatMap((node): Intervention[] => crashAndRestart(FAULTS_UNTIL_MS, node, FAULTS_UNTIL_MS)),
     ],
   }),
 }

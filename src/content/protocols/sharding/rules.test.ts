@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { mapChangeAt, runShardingScenario, shardingScenario } from './testing/harness.ts'
 import { visuals } from './view.ts'
@@ -84,11 +85,10 @@ describe('when a shard joins', () => {
   test('the migration resumes after a crash of the controller, sender or receiver', () => {
     for (const node of ['n1', 'n2', 'n5']) {
       for (const atMs of [105, 115, 125, 135]) {
-        const crashAndRestart: readonly Intervention[] = [
-          { atMs, do: 'crash', node },
-          { atMs: 1000, do: 'restart', node },
-        ]
-        const run = runShardingScenario({ knobs: ranges, script: [mapChangeAt(101, 'join', 'n5'), ...crashAndRestart] })
+        const run = runShardingScenario({
+          knobs: ranges,
+          script: [mapChangeAt(101, 'join', 'n5'), ...crashAndRestart(atMs, node, 1000)],
+        })
         expect([node, atMs, run.keyCounts(), run.server('n1').disk.unsettled]).toEqual([node, atMs, [2, 4, 4, 2], []])
       }
     }

@@ -32,8 +32,7 @@ export function canChangeShardMap({ members, disk: { map } }: ShardServer, event
 export function changeShardMap({ disk }: ShardServer, event: On<'op'>): Decision {
   const { map } = disk
   const shard = getTargetShard(event)
-  const { [event.op.op]: applyChange = keepShards } = changes
-  const { shards, name } = applyChange(map.shards, shard)
+  const { shards, name } = applyChange(event.op.op, map.shards, shard)
   const next = nextShardMap(map, shards, event.config)
   const unsettled = [...new Set([...map.shards, ...shards])]
   const changing = { ...disk, map: next, previous: map, unsettled }
@@ -47,15 +46,10 @@ export function changeShardMap({ disk }: ShardServer, event: On<'op'>): Decision
   }
 }
 
-type ShardChange = (
-  shards: readonly NodeId[],
-  shard: NodeId,
-) => { readonly shards: readonly NodeId[]; readonly name: 'joins' | 'leaves' | 'remaps' }
-
-const keepShards: ShardChange = (shards) => ({ shards, name: 'remaps' })
-const changes: Readonly<Record<string, ShardChange>> = {
-  join: (shards, shard) => ({ shards: [...shards, shard], name: 'joins' }),
-  leave: (shards, shard) => ({ shards: shards.filter((id) => id !== shard), name: 'leaves' }),
+function applyChange(op: string, shards: readonly NodeId[], shard: NodeId) {
+  if (op === 'join') return { shards: [...shards, shard], name: 'joins' } as const
+  if (op === 'leave') return { shards: shards.filter((id) => id !== shard), name: 'leaves' } as const
+  return { shards, name: 'remaps' } as const
 }
 
 const announceMap = ({ map, previous, unsettled }: ShardDisk): readonly EngineEffect[] =>

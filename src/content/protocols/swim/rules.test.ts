@@ -3,7 +3,7 @@ import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
-import { cutLinkAt } from '../testing/interventions.ts'
+import { crashAndRestart, cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 
 /** Builds a scenario with seven members, 10 ms links and no random loss. */
@@ -85,10 +85,7 @@ describe('§3.2 a group that grows from one member', () => {
 })
 
 test('§4.2 a restarted member stays out if deaths are final', () => {
-  const script: Scenario['script'] = [
-    { atMs: 2005, do: 'crash', node: 'n2' },
-    { atMs: 12_000, do: 'restart', node: 'n2' },
-  ]
+  const script = crashAndRestart(2005, 'n2', 12_000)
   const run = runTestScenario(swimScenario({ script, knobs: { deathIsFinal: true }, endMs: 24_000 }), protocol)
   for (const id of ids.filter((other) => other !== 'n2')) expect(run.items(id, 'dead')).toEqual(['n2, out'])
 })

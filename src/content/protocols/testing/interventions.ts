@@ -21,3 +21,17 @@ export const fireTimerAt = (atMs: number, node: string, timer: string): Interven
   node,
   timer,
 })
+
+export const crashAt = (atMs: number, node: string): Intervention => ({ atMs, do: 'crash', node })
+
+export const restartAt = (atMs: number, node: string): Intervention => ({ atMs, do: 'restart', node })
+
+/** Crashes a node, and restarts it if `restartAtMs` is given. */
+export const crashAndRestart = (atMs: number, node: string, restartAtMs?: number): Intervention[] => [
+  crashAt(atMs, node),
+  ...(restartAtMs === undefined ? [] : [restartAt(restartAtMs, node)]),
+]
+
+/** Partitions one of three servers from the other two. */
+export const isolateAt = (atMs: number, node: string): Intervention =>
+  partitionAt(atMs, node, ['n1', 'n2', 'n3'].filter((id) => id !== node).join(' '))

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { runDatabaseScenario } from './testing/harness.ts'
 import type { TxnSteps } from './testing/harness.ts'
 
@@ -70,10 +71,7 @@ describe('a transaction sent as one message', () => {
         rulesOff,
         knobs: { sentAs: 'whole' },
         workload: [{ atMs: 100, client: 'c1', op: 'write', key: '1', value: 11 }],
-        script: [
-          { atMs: 200, do: 'crash', node: 'n1' },
-          { atMs: 300, do: 'restart', node: 'n1' },
-        ],
+        script: crashAndRestart(200, 'n1', 300),
       }).rows()
     expect([rowsAfterCrash([]), rowsAfterCrash(['commit-is-durable'])]).toEqual([
       { 1: 11, 2: 20 },
@@ -98,10 +96,7 @@ describe('a transaction sent as one message', () => {
     expect([overtaken.notes('commits').length, overtaken.rows()]).toEqual([21, { 1: 31, 2: 20 }])
     const afterCrash = runWithLateDuplicate({
       workload: [write(100, 11), { ...write(400, 12), client: 'c2' }],
-      script: [
-        { atMs: 200, do: 'crash', node: 'n1' },
-        { atMs: 300, do: 'restart', node: 'n1' },
-      ],
+      script: crashAndRestart(200, 'n1', 300),
     })
     expect([afterCrash.notes('commits').length, afterCrash.rows()]).toEqual([2, { 1: 12, 2: 20 }])
   })

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import type { DatabaseIsolationLevel } from './definitions.ts'
 import { databaseScenario } from './testing/harness.ts'
@@ -18,12 +19,7 @@ function checkOnAndOff(
   const scenario = databaseScenario({
     knobs: { level },
     workload: [first, second].map((txn, i) => ({ atMs: 100, client: `c${i + 1}`, op: 'txn', txn })),
-    script: crashes
-      ? [
-          { atMs: 1000, do: 'crash', node: 'n1' },
-          { atMs: 2000, do: 'restart', node: 'n1' },
-        ]
-      : [],
+    script: crashes ? crashAndRestart(1000, 'n1', 2000) : [],
   })
   return [[], [rule]].map((rulesOff) => {
     const { verdicts } = runToEnd({ ...scenario, rulesOff }, protocol)

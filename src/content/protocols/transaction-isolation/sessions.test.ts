@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { databaseScenario, runDatabaseScenario } from './testing/harness.ts'
 import type { TxnSteps } from './testing/harness.ts'
@@ -192,10 +193,7 @@ describe('lost messages and crashes', () => {
   test('a database restart fails the active transaction', () => {
     const run = runTxns(
       {
-        script: [
-          { atMs: 150, do: 'crash', node: 'n1' },
-          { atMs: 160, do: 'restart', node: 'n1' },
-        ],
+        script: crashAndRestart(150, 'n1', 160),
       },
       [...write, { do: 'write', key: '2', value: 21, atMs: 200 }],
     )
@@ -209,10 +207,7 @@ describe('lost messages and crashes', () => {
   test('a restarted client can begin new transactions', () => {
     const run = runDatabaseScenario({
       workload: [100, 300].map((atMs) => ({ atMs, client: 'c1', op: 'write', key: '1', value: atMs })),
-      script: [
-        { atMs: 200, do: 'crash', node: 'c1' },
-        { atMs: 210, do: 'restart', node: 'c1' },
-      ],
+      script: crashAndRestart(200, 'c1', 210),
     })
     expect([run.outcomes(), run.rows()]).toEqual([['ok', 'ok'], { 1: 300, 2: 20 }])
   })

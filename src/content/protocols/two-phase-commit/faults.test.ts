@@ -1,5 +1,6 @@
 import { expect } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
 import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
@@ -33,10 +34,7 @@ const options: FaultTestOptions = {
       value: 10 + i,
     })),
     // Restart every server at the end, including any that crashed on a full disk.
-    script: ['n1', ...BANKS].flatMap((node): Intervention[] => [
-      { atMs: FAULTS_UNTIL_MS, do: 'crash', node },
-      { atMs: FAULTS_UNTIL_MS, do: 'restart', node },
-    ]),
+    script: ['n1', ...BANKS].flatMap((node): Intervention[] => crashAndRestart(FAULTS_UNTIL_MS, node, FAULTS_UNTIL_MS)),
   }),
 }
 

@@ -1,15 +1,12 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { transferScenario } from './testing/transfer-scenario.ts'
 
 /** Each test runs one scenario twice: atomicity holds with a safety rule on, and is violated with the rule off. */
 
-const crashAndRestart = (atMs: number, node: string, restartAtMs: number): readonly Intervention[] => [
-  { atMs, do: 'crash', node },
-  { atMs: restartAtMs, do: 'restart', node },
-]
 const dropDecision: Intervention = { atMs: 115, do: 'drop', from: 'n1', to: 'n3', type: 'verdict', nth: 1 }
 
 test.each([

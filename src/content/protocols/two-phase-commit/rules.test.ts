@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { runTransferScenario } from './testing/transfer-scenario.ts'
+import { crashAndRestart } from '../testing/interventions.ts'
 
 describe('voting and decision', () => {
   test('commits if all banks vote yes, and unlocks each account on the decision', () => {
@@ -99,13 +100,10 @@ describe('voting and decision', () => {
 })
 
 describe('Gray 1978 §5.8.3: crash recovery', () => {
-  const crashAndRestart = (atMs: number, node: string, forMs = 5000) => [
-    { atMs, do: 'crash', node } as const,
-    { atMs: atMs + forMs, do: 'restart', node } as const,
-  ]
+  const crashFor = (atMs: number, node: string, forMs = 5000) => crashAndRestart(atMs, node, atMs + forMs)
 
   test('presumes abort if the coordinator crashed before deciding', () => {
-    const run = runTransferScenario({ script: crashAndRestart(115, 'n1') })
+    const run = runTransferScenario({ script: crashFor(115, 'n1') })
     expect(run.state('n2', 5000)).toBe('inDoubt T1')
     expect(run.notes('comesBack', 'presumesAbort')).toEqual([
       'comesBack n1@5115',
@@ -126,7 +124,7 @@ describe('Gray 1978 §5.8.3: crash recovery', () => {
 
   test('a restarted coordinator never reuses a transaction number', () => {
     const run = runTransferScenario({
-      script: [...crashAndRestart(115, 'n1', 100), ...crashAndRestart(1000, 'n1', 100)],
+      script: [...crashFor(115, 'n1', 100), ...crashFor(1000, 'n1', 100)],
       workload: [100, 900, 1900].map((atMs) => ({ atMs, client: 'c1', op: 'transfer', value: 1, to: 'n1' })),
     })
     const txns = run.events('note').flatMap(({ note, values }) => (note === 'asks' ? [values['txn']] : []))
@@ -135,7 +133,7 @@ describe('Gray 1978 §5.8.3: crash recovery', () => {
 
   test('a restarted coordinator resends an unacknowledged commit', () => {
     const run = runTransferScenario({
-      script: [{ atMs: 115, do: 'drop', from: 'n1', to: 'n3', type: 'verdict', nth: 1 }, ...crashAndRestart(200, 'n1')],
+      script: [{ atMs: 115, do: 'drop', from: 'n1', to: 'n3', type: 'verdict', nth: 1 }, ...crashFor(200, 'n1')],
     })
     expect(run.balances(5000)).toEqual([900, 1000])
     expect(run.notes('obeysCommit')).toEqual(['obeysCommit n2@132', 'obeysCommit n3@5210'])
@@ -156,7 +154,7 @@ describe('Gray 1978 §5.8.3: crash recovery', () => {
   })
 
   test('a bank that crashes after voting yes commits after its restart', () => {
-    const run = runTransferScenario({ script: crashAndRestart(115, 'n3', 300) })
+    const run = runTransferScenario({ script: crashFor(115, 'n3', 300) })
     expect(run.notes('stillOwes', 'obeysCommit')).toEqual([
       'obeysCommit n2@132',
       'stillOwes n3@415',
@@ -166,7 +164,7 @@ describe('Gray 1978 §5.8.3: crash recovery', () => {
   })
 
   test('a bank that crashes before the prepare request is not in doubt after its restart', () => {
-    const run = runTransferScenario({ script: crashAndRestart(105, 'n3', 300) })
+    const run = runTransferScenario({ script: crashFor(105, 'n3', 300) })
     expect(run.notes('stillOwes')).toEqual([])
     expect(run.balances()).toEqual([1000, 1000])
   })

@@ -1,4 +1,3 @@
-import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterScenario } from '../../testing/scenario-builders.ts'
@@ -11,11 +10,6 @@ export const swarmScenario = (overrides: Partial<Scenario> = {}): Scenario =>
 
 export const runSwarm = (overrides?: Partial<Scenario>): SwarmRun =>
   new SwarmRun(runTestScenario(swarmScenario(overrides), protocol).timeline)
-
-export const crashAndRestart = (atMs: number, node: string, restartAtMs?: number): readonly Intervention[] => [
-  { atMs, do: 'crash', node },
-  ...(restartAtMs === undefined ? [] : [{ atMs: restartAtMs, do: 'restart', node } as const]),
-]
 
 export class SwarmRun extends TestRun {
   member(id: string, ms?: number): SwarmMember {

@@ -1,7 +1,7 @@
 import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
-import { channelSpec, joinWithAnd, formatPayload } from '../definitions.ts'
+import { formatSeqNumbers, channelSpec, joinWithAnd, formatPayload } from '../definitions.ts'
 import type {
   ChannelClient,
   ClientDecision,
@@ -203,7 +203,3 @@ function createDeliveryNotes(
   }
   return notes
 }
-
-/** Formats sequence numbers as `number 2` or `numbers 2 and 3`. */
-const formatSeqNumbers = (list: readonly number[]): string =>
-  `number${list.length === 1 ? '' : 's'} ${joinWithAnd(list.map(String))}`

@@ -1,8 +1,9 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
+import { getOtherMembers } from '../../../../core/protocol-kit/quorum.ts'
 import { isDominatedBy, toVersionVector } from '../causal-history.ts'
 import { compareTimestamps, maxTimestamp } from '../timestamps.ts'
 import type { Timestamp } from '../timestamps.ts'
-import { usesLogicalClock, getOtherServers, registerSpec } from '../definitions.ts'
+import { usesLogicalClock, registerSpec } from '../definitions.ts'
 import type { Config, Decision, RegisterDisk, On, RegisterServer } from '../definitions.ts'
 import { descendsFrom, isSameVersion, formatVersionClock, getCausalHistory, formatRegisterValue } from '../versions.ts'
 import type { RegisterVersion } from '../versions.ts'
@@ -18,7 +19,7 @@ export function sendSync(server: RegisterServer, { config }: On<'syncTimeout'>):
   const held = Object.entries(server.disk.store).flatMap(([key, versions]) =>
     versions.map((version) => ({ key, version })),
   )
-  const syncs = held.length === 0 ? [] : getOtherServers(server).map((id) => send(id, { type: 'sync', held }))
+  const syncs = held.length === 0 ? [] : getOtherMembers(server).map((id) => send(id, { type: 'sync', held }))
   return { effects: [...syncs, startTimer('sync', config.syncEveryMs)] }
 }
 

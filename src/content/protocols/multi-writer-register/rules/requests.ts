@@ -1,16 +1,10 @@
 import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { EventContext, NodeId } from '../../../../core/engine/protocol.ts'
+import { getOtherMembers } from '../../../../core/protocol-kit/quorum.ts'
 import { emptyCausalHistory, mergeCausalHistories, toVersionVector } from '../causal-history.ts'
 import { counterTimestamp, maxTimestamp, monotonicTimestamp, formatTimestamp } from '../timestamps.ts'
 import type { Timestamp } from '../timestamps.ts'
-import {
-  checksClockSkew,
-  DEFAULT_KEY,
-  usesLogicalClock,
-  getOtherServers,
-  registerSpec,
-  usesServerTimestamps,
-} from '../definitions.ts'
+import { checksClockSkew, DEFAULT_KEY, usesLogicalClock, registerSpec, usesServerTimestamps } from '../definitions.ts'
 import type {
   PendingWrite,
   Config,
@@ -73,7 +67,7 @@ export const rejectUnknownOp = (_: RegisterServer, { from, message }: On<'reques
 function getPeersToQuery(server: RegisterServer, config: Config): readonly NodeId[] {
   if (config.order === 'sequencer') return isSequencer(server) ? [] : server.members.slice(0, 1)
   const mustQuery = checksClockSkew(config) || (config.after === 'servers' && usesServerTimestamps(config))
-  return mustQuery ? getOtherServers(server) : []
+  return mustQuery ? getOtherMembers(server) : []
 }
 
 const isSequencer = ({ self, members }: RegisterServer): boolean => self === members[0]
@@ -184,7 +178,7 @@ function acceptWrite(
       ...(isDropped
         ? [note('saysOkAndDrops', { ...getComparisonValues(key, version, stored), client }, 'surprising')]
         : [
-            ...getOtherServers(server).map((id) => send(id, { type: 'replicate', key, version })),
+            ...getOtherMembers(server).map((id) => send(id, { type: 'replicate', key, version })),
             note(
               'stamps',
               { client, what: formatKeyValue(key, version), stamp: formatVersionClock(version) },

@@ -1,5 +1,6 @@
 import { microsToMs } from '../../../../core/engine/protocol.ts'
-import type { EngineEffect, NodeId, Value } from '../../../../core/engine/protocol.ts'
+import type { EngineEffect, Value } from '../../../../core/engine/protocol.ts'
+import { getOtherMembers } from '../../../../core/protocol-kit/quorum.ts'
 import { DEFAULT_KEY, quorumSpec } from '../definitions.ts'
 import type { QuorumOp, CompletedOp, QuorumNode, On, QuorumOpName, PutRequest, QuorumTask } from '../definitions.ts'
 import { isSameTag, mergeAllListCopies, findNewestCopy, formatQuorumValue, appendToList } from '../versions.ts'
@@ -61,15 +62,13 @@ const newTask = (request: QuorumOp, phase: QuorumTask['phase'], deadline: Quorum
   deadline,
 })
 
-const otherReplicas = ({ self, members }: QuorumNode): readonly NodeId[] => members.filter((id) => id !== self)
-
 /** Starts coordinating an operation. A coordinator that is also a replica counts its own copy immediately. */
 function coordinate(draft: StepDraft, request: QuorumOp): StepDraft {
   const { node, event } = draft
   const { id, op, key, value } = request
   const task = newTask(request, 'gather', getDeadline(draft, event.config.quorumTimeoutMs))
   if (op === 'write' && event.config.versionsFrom === 'own-count') return write(draft, task, { value })
-  const gets = otherReplicas(node).map((to) => send(to, { type: 'get', task: id, op, key }))
+  const gets = getOtherMembers(node).map((to) => send(to, { type: 'get', task: id, op, key }))
   const replies = node.disk ? [{ from: node.self, stored: node.disk.copies[key] ?? null }] : []
   return checkReadQuorum(withEffects(draft, ...gets), scheduleRetry(draft, { ...task, replies }))
 }
@@ -150,7 +149,7 @@ function write(draft: StepDraft, task: QuorumTask, content: Pick<VersionedValue,
 function store(draft: StepDraft, task: QuorumTask, stored: VersionedValue, why: PutRequest['why']): StepDraft {
   const { node, event } = draft
   const { id, key } = task
-  const puts = otherReplicas(node).map((to) => send(to, { type: 'put', task: id, key, stored, why }))
+  const puts = getOtherMembers(node).map((to) => send(to, { type: 'put', task: id, key, stored, why }))
   const disk = node.disk && storeCopy(node.disk, key, stored, event.config)
   return checkWriteQuorum(withEffects(withNodePatch(draft, { disk }), ...puts), {
     ...scheduleRetry(draft, task),
@@ -262,7 +261,7 @@ function resendToPending(draft: StepDraft, task: QuorumTask): StepDraft {
   const { id, op, key, storing: stored } = task
   const replied = stored ? task.acks : task.replies.map(({ from }) => from)
   const why = op === 'read' ? 'repair' : 'write'
-  const requests = otherReplicas(draft.node)
+  const requests = getOtherMembers(draft.node)
     .filter((to) => !replied.includes(to))
     .map((to) => send(to, stored ? { type: 'put', task: id, key, stored, why } : { type: 'get', task: id, op, key }))
   return withTask(withEffects(draft, note('asksAgain', { op, key }), ...requests), scheduleRetry(draft, task))

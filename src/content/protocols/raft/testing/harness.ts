@@ -128,3 +128,11 @@ export class RaftHarness {
     return this.effects.flatMap((effect) => (effect.type === 'note' ? [effect.params.note] : []))
   }
 }
+
+/** Makes n2 acknowledge the leader's whole log. */
+export const ackAll = (server: RaftHarness): RaftHarness =>
+  server.receive('n2', server.successReply(server.context.log.length))
+
+/** Creates the leader of three servers, with its no-op entry committed. */
+export const createLeader = (readMode: Config['readMode'] = 'log', off: string[] = []): RaftHarness =>
+  ackAll(new RaftHarness({ config: createRaftConfig({ readMode, off }) }).winElection())

@@ -30,14 +30,9 @@ export const respondOk = (request: ServiceRequest, value: Value, event: Event): 
 })
 
 function sendResponse({ id, from, origin }: ServiceRequest, value: Value): readonly EngineEffect[] {
-  switch (origin) {
-    case 'client':
-      return [send(from, { type: 'response', id, outcome: 'ok', ...(value !== null && { value }) })]
-    case 'service':
-      return [send(from, { type: 'answer', id, value })]
-    case 'crowd':
-      return []
-  }
+  if (origin === 'client')
+    return [send(from, { type: 'response', id, outcome: 'ok', ...(value !== null && { value }) })]
+  return origin === 'service' ? [send(from, { type: 'answer', id, value })] : []
 }
 
 /** Rejects a request, which tells the caller that nothing was done. */
@@ -47,14 +42,8 @@ export const rejectRequest = (request: ServiceRequest, event: Event, reason: Eng
 })
 
 function sendRejection({ id, from, origin }: ServiceRequest): readonly EngineEffect[] {
-  switch (origin) {
-    case 'client':
-      return [send(from, { type: 'redirect', id })]
-    case 'service':
-      return [send(from, { type: 'refuse', id })]
-    case 'crowd':
-      return []
-  }
+  if (origin === 'client') return [send(from, { type: 'redirect', id })]
+  return origin === 'service' ? [send(from, { type: 'refuse', id })] : []
 }
 
 /** Ends a request without a response, because its outcome is unknown. */
