@@ -148,10 +148,9 @@ const hiddenFields = new Set([
   'clients',
   'attempts',
   'initialMembers',
-  'place',
   'selfIndex',
   'servers',
-  'near',
+  'defaultServer',
   'serials',
 ])
 
