@@ -58,11 +58,11 @@ export const invariants = [noExpiredOrders, oneControllerPerTerm, obeyedTermsInc
 
 const isHealthyDrone = ({ up, context }: NodeState<SwarmMember>): boolean => up === 'up' && isDrone(context)
 
-/** The term of the controller that a drone obeys, `'its own'` if it acts autonomously, or `null` if it is idle. */
-type OrderSource = number | 'its own' | null
+/** The term of the controller that a drone obeys, `'autonomous'` if it acts autonomously, or `null` if it is idle. */
+type OrderSource = number | 'autonomous' | null
 
 function getOrderSource({ leaf, context }: NodeState<SwarmMember>): OrderSource {
-  if (leaf.path === 'alive.carryingOn') return 'its own'
+  if (leaf.path === 'alive.carryingOn') return 'autonomous'
   return context.isActing && context.order ? context.order.term : null
 }
 

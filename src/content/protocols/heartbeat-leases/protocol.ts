@@ -62,7 +62,7 @@ export const protocol = defineProtocol(heartbeatSpec, rules, {
       },
       monitor: {
         on: {
-          beat: { actions: 'grant' },
+          beat: { actions: 'grantLease' },
           silenceTimeout: { actions: 'dropOverdueWorkers' },
           handoverTimeout: { actions: 'reassignTasks' },
         },

@@ -172,7 +172,7 @@ const assignRoundRobin = (workers: readonly NodeId[], tasks: number): TaskOwners
 const ownersOf = ({ disk }: HeartbeatNode): TaskOwners => disk ?? {}
 
 /** Responds to a worker's heartbeat with a lease on its tasks. */
-export function grant(context: HeartbeatNode, event: On<'beat'>): Decision {
+export function grantLease(context: HeartbeatNode, event: On<'beat'>): Decision {
   const { from, message, mono } = event
   const { patch, effects } = markAlive(context, from, null, event)
   const loans = Object.entries(ownersOf(context)).flatMap(([task, { node, term }]) =>

@@ -62,8 +62,8 @@ export const protocol = defineProtocol(
         },
         locks: {
           on: {
-            acquire: { actions: 'acquire' },
-            release: { actions: 'release' },
+            acquire: { actions: 'handleAcquire' },
+            release: { actions: 'handleRelease' },
             leaseTimeout: { actions: 'expireLocks' },
           },
         },

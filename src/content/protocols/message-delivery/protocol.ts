@@ -61,7 +61,7 @@ export const protocol = defineProtocol(channelSpec, rules, {
             { guard: 'isChargeInProgress', actions: 'ignoreRetry' },
             { guard: 'hasKnownKey', actions: 'replayResponse' },
             { guard: 'mustStoreKeyFirst', actions: 'storeIdempotencyKey' },
-            { actions: 'charge' },
+            { actions: 'handleCharge' },
           ],
           chargeTimeout: { actions: 'applyPendingCharge' },
           start: { guard: 'isRecountEnabled', actions: 'scheduleRecount' },

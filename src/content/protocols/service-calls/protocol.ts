@@ -11,7 +11,7 @@ const admission = [
   // Ignore the retry: the response to the original request answers it.
   { guard: 'isAlreadyInProgress' },
   { guard: 'isCustomerMigrated', actions: 'forwardMigrated' },
-  { guard: 'isQueueFull', actions: 'refuse' },
+  { guard: 'isQueueFull', actions: 'rejectQueueFull' },
 ] as const
 
 const rules = { ...processing, ...calls, ...migration, forget: addressCache.forget }
@@ -83,7 +83,7 @@ export const protocol = defineProtocol(servicesSpec, rules, {
       move: { actions: 'receiveCustomerData' },
       movedIn: { actions: 'finishMigration' },
       moveTimeout: { actions: 'sendCustomerData' },
-      forgetTimeout: { actions: 'forget' },
+      forgetTimeout: { actions: 'evictExpiredAddresses' },
     },
     states: {
       free: {

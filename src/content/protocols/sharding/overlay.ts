@@ -35,14 +35,14 @@ export function overlay({ servers, nameOf }: OverlayInput): readonly Visual[] {
   const categories: readonly (readonly [number, string, ItemState])[] = [
     [countKeys('stays'), 'stay', itemStates.stays],
     [countKeys('needed'), describeNeededMoves(map, previous, nameOf), itemStates.needed],
-    [countKeys('idle'), 'hop between old shards', itemStates.idle],
+    [countKeys('needless'), 'hop between old shards', itemStates.needless],
     [inFlight, 'still on their way', 'plain'],
   ]
   return [
     {
       is: 'figure',
       key: 'keys',
-      text: formatCount(countKeys('needed') + countKeys('idle')),
+      text: formatCount(countKeys('needed') + countKeys('needless')),
       description: `of ${formatCount(keys.length)} keys ${inFlight > 0 ? 'have to move' : 'have moved'}`,
     },
     ...rings,
@@ -58,7 +58,7 @@ export function overlay({ servers, nameOf }: OverlayInput): readonly Visual[] {
   ]
 }
 
-const itemStates: Readonly<Record<KeyMovement, ItemState>> = { stays: 'sure', needed: 'open', idle: 'plain' }
+const itemStates: Readonly<Record<KeyMovement, ItemState>> = { stays: 'sure', needed: 'open', needless: 'plain' }
 
 const formatCount = (count: number): string => String(count).replaceAll(/\B(?=(\d{3})+$)/g, ',')
 

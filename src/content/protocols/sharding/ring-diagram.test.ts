@@ -33,15 +33,15 @@ describe('ring diagram when three shards become four', () => {
     const diagram = diagramAt(320)
     expect(diagram.before.map(({ shard }) => shard).join(' ')).toBe('d1 d2 d3 d1 d2 d3 d1 d2 d3 d1 d2 d3')
     expect(diagram.after.map(({ shard }) => shard).join(' ')).toBe('d1 d2 d3 d4 d1 d2 d3 d4 d1 d2 d3 d4')
-    expect((['stays', 'needed', 'idle'] as const).map((move) => sumArcs(diagram.after, move) * 12)).toEqual(
+    expect((['stays', 'needed', 'needless'] as const).map((move) => sumArcs(diagram.after, move) * 12)).toEqual(
       [3, 3, 6].map((twelfths) => expect.closeTo(twelfths)),
     )
-    expect((['stays', 'needed', 'idle'] as const).map((move) => countKeys(diagram, move))).toEqual([258, 242, 500])
+    expect((['stays', 'needed', 'needless'] as const).map((move) => countKeys(diagram, move))).toEqual([258, 242, 500])
   })
 
   test('with consistent hashing, keys move only to the new shard', () => {
     const diagram = diagramAt(320, 'fixed')
-    expect((['stays', 'needed', 'idle'] as const).map((move) => countKeys(diagram, move))).toEqual([736, 264, 0])
+    expect((['stays', 'needed', 'needless'] as const).map((move) => countKeys(diagram, move))).toEqual([736, 264, 0])
     expect(new Set(diagram.after.filter(({ move }) => move === 'needed').map(({ shard }) => shard))).toEqual(
       new Set(['d4']),
     )
@@ -54,8 +54,8 @@ describe('ring diagram when three shards become four', () => {
 
   test('when a shard leaves, only modulo moves keys between the remaining shards', () => {
     const [withModulo, withRing] = ['four-to-three', 'four-to-three-ring'].map((id) => diagramAt(320, id))
-    expect(countKeys(withRing!, 'idle')).toBe(0)
-    expect(countKeys(withModulo!, 'idle')).toBeGreaterThan(400)
+    expect(countKeys(withRing!, 'needless')).toBe(0)
+    expect(countKeys(withModulo!, 'needless')).toBeGreaterThan(400)
   })
 
   test.each([undefined, ...(scenario.variants ?? []).map(({ id }) => id)])(
@@ -68,7 +68,7 @@ describe('ring diagram when three shards become four', () => {
           expect(arcs.at(-1)?.to).toBe(1)
           expect(arcs.every(({ from }, i) => from === (arcs[i - 1]?.to ?? 0))).toBe(true)
         }
-        for (const move of ['stays', 'needed', 'idle'] as const)
+        for (const move of ['stays', 'needed', 'needless'] as const)
           expect(sumArcs(after, move)).toBeCloseTo(countKeys({ keys }, move) / keys.length, 1)
       }
     },

@@ -17,8 +17,8 @@ export interface RingDiagram {
   readonly keys: readonly KeyStatus[]
 }
 
-/** Why a key moves. `needed`: to a joining shard or from a leaving one. `idle`: between two shards that both remain. */
-export type KeyMovement = 'stays' | 'needed' | 'idle'
+/** Why a key moves. `needed`: to a joining shard or from a leaving one. `needless`: between two shards that both remain. */
+export type KeyMovement = 'stays' | 'needed' | 'needless'
 
 export interface RingArc {
   readonly from: number
@@ -71,7 +71,7 @@ function locateKeys(
 
 const classifyMovement = (before: ShardMap, map: ShardMap, from: NodeId, to: NodeId): KeyMovement => {
   if (from === to) return 'stays'
-  return before.shards.includes(to) && map.shards.includes(from) ? 'idle' : 'needed'
+  return before.shards.includes(to) && map.shards.includes(from) ? 'needless' : 'needed'
 }
 
 /** 12 is divisible by 2, 3, 4 and 6, so the ring keeps its scale when three shards become four. */

@@ -15,7 +15,7 @@ import { getAnomalySchedules } from './testing/anomaly-schedules.ts'
 
 /** Each level must allow the same anomalies, and block and abort at the same statements, as the database it models. */
 
-const levelMappings: readonly (readonly [DatabaseIsolationLevel, db: string, theirs: string, cases: number])[] = [
+const levelMappings: readonly (readonly [DatabaseIsolationLevel, db: string, dbLevel: string, cases: number])[] = [
   ['read uncommitted', 'mysql', 'read uncommitted', 5],
   ['read committed', 'postgres', 'read committed', 9],
   ['repeatable read', 'mysql', 'repeatable read', 8],

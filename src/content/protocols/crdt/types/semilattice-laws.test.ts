@@ -11,14 +11,14 @@ import type { CrdtState } from './crdt-state.ts'
 type Step =
   | { readonly do: 'plus' | 'minus'; readonly at: number; readonly by: number }
   | { readonly do: 'add' | 'remove' | 'write'; readonly at: number; readonly element: number }
-  | { readonly do: 'hear'; readonly at: number; readonly from: number }
+  | { readonly do: 'merge'; readonly at: number; readonly from: number }
 
 const REPLICAS = 3
 const replicaArb = fc.nat(REPLICAS - 1)
 const stepArb: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ do: fc.constantFrom('plus', 'minus'), at: replicaArb, by: fc.nat(9) }),
   fc.record({ do: fc.constantFrom('add', 'remove', 'write'), at: replicaArb, element: fc.nat(3) }),
-  fc.record({ do: fc.constant('hear'), at: replicaArb, from: replicaArb }),
+  fc.record({ do: fc.constant('merge'), at: replicaArb, from: replicaArb }),
 )
 const scriptArb = fc.array(stepArb, { maxLength: 40 })
 
@@ -34,8 +34,8 @@ function run(script: readonly Step[]): RunResult {
   const deltas: CrdtState[] = []
   script.forEach((step, i) => {
     const local = states[step.at] ?? emptyCrdtState
-    const delta = step.do === 'hear' ? (states[step.from] ?? emptyCrdtState) : deltaOf(local, step, `op${i}`, i)
-    if (step.do !== 'hear') deltas.push(delta)
+    const delta = step.do === 'merge' ? (states[step.from] ?? emptyCrdtState) : deltaOf(local, step, `op${i}`, i)
+    if (step.do !== 'merge') deltas.push(delta)
     states[step.at] = joinCrdtStates(local, delta, 'larger')
   })
   return { states, deltas }
@@ -43,7 +43,7 @@ function run(script: readonly Step[]): RunResult {
 
 function deltaOf(
   { counters, sets, registers }: CrdtState,
-  step: Exclude<Step, { do: 'hear' }>,
+  step: Exclude<Step, { do: 'merge' }>,
   op: string,
   i: number,
 ): CrdtState {

@@ -14,7 +14,7 @@ export const startLockServer = ({ disk }: LockServer, { mono }: On<'start'>): De
   effects: [resetLeaseTimer(disk.locks, mono)],
 })
 
-export function acquire(server: LockServer, event: On<'acquire'>): Decision {
+export function handleAcquire(server: LockServer, event: On<'acquire'>): Decision {
   const { from: client, message, mono, config } = event
   const { id, key } = message
   const current = lockOf(server, key)
@@ -44,7 +44,7 @@ export function acquire(server: LockServer, event: On<'acquire'>): Decision {
 const sendGrant = (key: string, { client, id, token, askedAt }: LockHolder): EngineEffect =>
   sendLockMessage(client, { type: 'granted', id, key, token, askedAt })
 
-export function release(server: LockServer, event: On<'release'>): Decision {
+export function handleRelease(server: LockServer, event: On<'release'>): Decision {
   const { from: client, message } = event
   const { key, token } = message
   const lock = lockOf(server, key)

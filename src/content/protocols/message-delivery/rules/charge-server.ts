@@ -48,7 +48,7 @@ type IncomingCharge = Pick<PendingCharge, 'from' | 'message'>
 const respond = ({ from, message }: IncomingCharge, balance: number): EngineEffect =>
   send(from, { type: 'response', id: message.id, outcome: 'ok', value: balance })
 
-export const charge = (server: ChannelServer, event: On<'charge'>): Decision => applyCharge(server, event, event)
+export const handleCharge = (server: ChannelServer, event: On<'charge'>): Decision => applyCharge(server, event, event)
 
 /** Applies a charge. Overdrafts are allowed, because a rejection would also have to be stored under its key. */
 function applyCharge(

@@ -72,10 +72,10 @@ const advanceClock = (disk: RegisterDisk, stamp: Timestamp, config: Config): Reg
 }
 
 /**
- * The relation of an incoming version to the stored ones. `beside` means concurrent with some of them; `forced` means
- * that it replaced them without comparison, because `newest-wins` is off.
+ * The relation of an incoming version to the stored ones. `concurrent` may apply to only some of them; `forced`
+ * means that it replaced them without comparison, because `newest-wins` is off.
  */
-export type MergeOutcome = 'same' | 'newer' | 'older' | 'tieWon' | 'tieLost' | 'beside' | 'forced'
+export type MergeOutcome = 'same' | 'newer' | 'older' | 'tieWon' | 'tieLost' | 'concurrent' | 'forced'
 
 export interface VersionMerge {
   readonly versions: readonly RegisterVersion[]
@@ -136,7 +136,7 @@ function mergeSiblings(stored: readonly RegisterVersion[], incoming: RegisterVer
   const rest = stored.filter((version) => !supersedes(incoming, version, config))
   const versions = [...rest, incoming].toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))
   const comparedTo = rest[0] ?? stored[0]
-  return { versions, outcome: rest.length > 0 ? 'beside' : 'newer', ...(comparedTo && { comparedTo }) }
+  return { versions, outcome: rest.length > 0 ? 'concurrent' : 'newer', ...(comparedTo && { comparedTo }) }
 }
 
 /** Returns true if `a` replaces `b`. With `dots` off, a server's second write always seems to follow its first. */
@@ -179,7 +179,7 @@ function getMergeNotes(
     case 'tieWon':
     case 'tieLost':
       return [note(getTieNoteId(outcome, config, values.what === values.held), values)]
-    case 'beside':
+    case 'concurrent':
       return [note('keepsBoth', values)]
     case 'forced':
       return [note('takesLast', values)]

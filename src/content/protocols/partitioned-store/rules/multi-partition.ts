@@ -25,7 +25,7 @@ export function forwardToCoordinator(host: StoreHost, event: On<'request'>): Dec
 }
 
 /** Queues a multi-partition call that another host forwarded to the coordinator. */
-export const gather = (host: StoreHost, event: On<'gather'>): Decision => {
+export const handleForwardedCall = (host: StoreHost, event: On<'gather'>): Decision => {
   const { call, client, askedOf } = event.message
   return isPartitionLeader(host, 0) ? toHostDecision(enqueue(host, { call, client, askedOf }, event)) : {}
 }
@@ -70,7 +70,7 @@ function sendFragments(host: StoreHost): readonly EngineEffect[] {
 }
 
 /** Queues this partition's fragment of a multi-partition call, unless it is a duplicate. */
-export function stand(host: StoreHost, event: On<'stand'>): Decision {
+export function handleRunFragment(host: StoreHost, event: On<'stand'>): Decision {
   const { epoch, partition, call } = event.message
   const isKnown = host.queue.some((entry) => entry.partition === partition && entry.call.id === call.id)
   if (epoch !== host.cluster.epoch || isKnown) return {}
@@ -119,7 +119,7 @@ export function releaseIfAllBlocked(host: StoreHost, event: Event): Decision {
 }
 
 /** Unblocks this host's partitions after a multi-partition call. Responds to the client in `answers`, if any. */
-export function goOn(host: StoreHost, event: On<'goOn'>): Decision {
+export function handleRelease(host: StoreHost, event: On<'goOn'>): Decision {
   const { id, answers } = event.message
   const effects = answers === undefined ? [] : [send(answers, { type: 'response', id, outcome: 'ok' })]
   const queue = host.queue.filter(({ call }) => call.id !== id)

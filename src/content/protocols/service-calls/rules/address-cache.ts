@@ -28,7 +28,7 @@ const getEarliestExpiry = (addresses: readonly CachedAddress[]): Micros =>
   Math.min(...addresses.map(({ expiresAt }) => expiresAt))
 
 /** Evicts the addresses whose TTL has ended. The directory never invalidates a cached address. */
-export function forget({ addresses }: ServiceState, { mono }: On<'forgetTimeout'>): Decision {
+export function evictExpiredAddresses({ addresses }: ServiceState, { mono }: On<'forgetTimeout'>): Decision {
   // If the timer fired early, evict the address that expires first.
   const cutoff = Math.max(mono, getEarliestExpiry(addresses))
   return setAddresses(

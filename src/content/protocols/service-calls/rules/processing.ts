@@ -29,7 +29,7 @@ export function isAlreadyInProgress({ current, queue, open }: ServiceState, even
 export const isQueueFull = (server: ServiceState, { config }: Event): boolean =>
   getQueuedRequests(server).length >= config.queueMax
 
-export function refuse(server: ServiceState, event: RequestEvent): Decision {
+export function rejectQueueFull(server: ServiceState, event: RequestEvent): Decision {
   const request = toServiceRequest(server, event)
   return rejectRequest(request, event, note('lineFull', { count: getQueuedRequests(server).length }))
 }

@@ -183,10 +183,10 @@ function runNextStep(store: MvccStore, txn: DatabaseTxn, before: TxnProgress, re
 function tryStatement(store: MvccStore, txn: DatabaseTxn, statement: TxnStatement): void {
   const result = runStatement(store, txn, statement)
   const current = store.txns.get(txn.number) ?? txn
-  if (result.is === 'blocked') {
+  if (result.status === 'blocked') {
     const { key, remainingKeys, changes } = result
     blockOnLock(store, current, key, { statement, remainingKeys, changes, since: txn.waiting?.since ?? store.mono })
-  } else if (result.is === 'refused') abort(store, current, result.reason, result.key)
+  } else if (result.status === 'aborted') abort(store, current, result.reason, result.key)
   else if (current.doomed) abort(store, current, 'pivot')
   else {
     if (txn.waiting) {

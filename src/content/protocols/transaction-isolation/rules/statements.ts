@@ -16,16 +16,16 @@ import type { RowChange, TxnAbortReason, TxnStatement, TxnMicroOp, DatabaseTxn }
 import { trackSsiRead, trackSsiPredicateRead, trackSsiWrite } from './serializable-snapshot.ts'
 
 export type StatementResult =
-  | { readonly is: 'done'; readonly told: readonly TxnMicroOp[]; readonly count: number }
+  | { readonly status: 'done'; readonly told: readonly TxnMicroOp[]; readonly count: number }
   | {
-      readonly is: 'blocked'
+      readonly status: 'blocked'
       readonly key: string
       readonly remainingKeys: readonly string[]
       readonly changes: readonly RowChange[]
     }
-  | { readonly is: 'refused'; readonly reason: TxnAbortReason; readonly key?: string }
+  | { readonly status: 'aborted'; readonly reason: TxnAbortReason; readonly key?: string }
 
-const MALFORMED: StatementResult = { is: 'refused', reason: 'malformed' }
+const MALFORMED: StatementResult = { status: 'aborted', reason: 'malformed' }
 const FOR_UPDATE = 'for update'
 
 /** Runs a statement, or resumes one that was waiting for a lock. */
@@ -45,13 +45,13 @@ const ensureSnapshot = (store: MvccStore, txn: DatabaseTxn): DatabaseTxn =>
 function read(store: MvccStore, txn: DatabaseTxn, key: string): StatementResult {
   const value = readVisibleValue(store, txn, key)
   trackSsiRead(store, txn, key)
-  return { is: 'done', told: [['read', key, value]], count: typeof value === 'number' ? value : 0 }
+  return { status: 'done', told: [['read', key, value]], count: typeof value === 'number' ? value : 0 }
 }
 
 function select(store: MvccStore, txn: DatabaseTxn, predicate: RowPredicate): StatementResult {
   const found = findMatchingKeys(store, txn, predicate).map((key): Value => [key, readVisibleValue(store, txn, key)])
   trackSsiPredicateRead(store, txn, predicate)
-  return { is: 'done', told: [['select', predicate, found]], count: found.length }
+  return { status: 'done', told: [['select', predicate, found]], count: found.length }
 }
 
 const findMatchingKeys = (store: MvccStore, txn: DatabaseTxn, predicate: RowPredicate): readonly string[] =>
@@ -93,8 +93,8 @@ function runWithLocks(store: MvccStore, txn: DatabaseTxn, plan: LockingPlan): St
   let current = txn
   for (const [index, key] of remainingKeys.entries()) {
     if (isBlocked(store, current, key))
-      return { is: 'blocked', key, remainingKeys: remainingKeys.slice(index), changes }
-    if (hasWriteConflict(store, current, key)) return { is: 'refused', reason: 'changed', key }
+      return { status: 'blocked', key, remainingKeys: remainingKeys.slice(index), changes }
+    if (hasWriteConflict(store, current, key)) return { status: 'aborted', reason: 'changed', key }
     current = updateTxn(store, current, { locks: [...new Set([...current.locks, key])] })
     const from = usesSnapshotIsolation(current.level)
       ? readVisibleValue(store, current, key)
@@ -140,7 +140,7 @@ function applyChanges(
       : [['select', predicate, changes.map((change) => [change.key, change.from])]]
   const [only] = changes
   return {
-    is: 'done',
+    status: 'done',
     told: [...found, ...written.map((change): TxnMicroOp => ['write', change.key, change.to])],
     count: update === undefined && typeof only?.from === 'number' ? only.from : written.length,
   }
