@@ -11,6 +11,8 @@ export interface ChainUpdate {
   readonly client: NodeId
 }
 
+export const formatUpdate = ({ key, value }: ChainUpdate): string => `${key} = ${String(value)}`
+
 /** The chain configuration that the master maintains. `chain` lists the head first and the tail last. */
 export interface ChainMembership {
   readonly epoch: number

@@ -1,16 +1,13 @@
 import { emptyChunkedList, chunkedPush, chunkedSlice, type ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Invariant, NodeId, StepInfo } from '../../../core/engine/protocol.ts'
 import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { ChainNode } from './definitions.ts'
+import { formatUpdate } from './definitions.ts'
+import type { ChainUpdate, ChainNode } from './definitions.ts'
 
 type Disk = ChainNode['disk']
 type Disks = Readonly<Record<NodeId, Disk>>
 
-type Update = Disk['hist'][number]
-
-const formatUpdate = ({ key, value }: Update): string => `${key} = ${String(value)}`
-
-const isSameUpdate = (a: Update, b: Update | undefined): boolean =>
+const isSameUpdate = (a: ChainUpdate, b: ChainUpdate | undefined): boolean =>
   a === b || (a.id === b?.id && a.key === b.key && JSON.stringify(a.value) === JSON.stringify(b.value))
 
 /** Returns true if a step kept all of Hist. A step either appends to Hist or replaces it with a shorter one. */
@@ -68,7 +65,7 @@ function getAckedUpdates(
   { type, message }: StepInfo,
   { disk: oldDisk }: ChainNode,
   { self, disk }: ChainNode,
-): readonly Update[] {
+): readonly ChainUpdate[] {
   const { chain } = disk.membership
   if (disk.ackedIndex > oldDisk.ackedIndex && chain.at(-1) === self) {
     const first = disk.hist.findLastIndex(({ index }) => index <= oldDisk.ackedIndex) + 1
@@ -81,7 +78,7 @@ function getAckedUpdates(
 }
 
 /** Returns the last of `updates` that is not in `hist`. Searches from the end, where recent updates are. */
-function findLastMissing(updates: readonly Update[], hist: readonly Update[]): Update | undefined {
+function findLastMissing(updates: readonly ChainUpdate[], hist: readonly ChainUpdate[]): ChainUpdate | undefined {
   const missing = new Set(updates.map(({ id }) => id))
   hist.findLast(({ id }) => {
     missing.delete(id)
@@ -91,7 +88,7 @@ function findLastMissing(updates: readonly Update[], hist: readonly Update[]): U
 }
 
 interface AckedUpdates {
-  readonly updates: ChunkedList<Update>
+  readonly updates: ChunkedList<ChainUpdate>
   /** For each server, the length of the prefix of `updates` that it is known to hold. */
   readonly held: Readonly<Record<NodeId, number>>
 }

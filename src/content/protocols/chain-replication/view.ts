@@ -1,6 +1,7 @@
 import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { formatUpdate } from './definitions.ts'
 import type { ChainMessage, ChainNode, ChainUpdate } from './definitions.ts'
 
 export function view({ leaf, context }: NodeState<ChainNode>): View {
@@ -45,8 +46,6 @@ export function visuals({ leaf, context }: NodeState<ChainNode>): readonly Visua
     ),
   ]
 }
-
-const formatUpdate = ({ key, value }: ChainUpdate): string => `${key} = ${String(value)}`
 
 const toItem = (update: ChainUpdate, isStored: boolean): Item => ({
   at: update.index,

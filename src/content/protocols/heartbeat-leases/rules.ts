@@ -231,11 +231,9 @@ export function reassignTasks(context: HeartbeatNode, { mono, config }: On<'hand
   }
 }
 
-function findLeastLoaded({ peers }: HeartbeatNode, owners: TaskOwners): NodeId | undefined {
+function findLeastLoaded(context: HeartbeatNode, owners: TaskOwners): NodeId | undefined {
   const countTasks = (id: NodeId): number => Object.values(owners).filter(({ node }) => node === id).length
-  return Object.entries(peers)
-    .flatMap(([id, peer]) => (peer.status === 'trusted' ? [id] : []))
-    .toSorted((a, b) => countTasks(a) - countTasks(b))[0]
+  return getTrustedPeers(context).toSorted((a, b) => countTasks(a) - countTasks(b))[0]
 }
 
 // Worker: renews its lease and works on its tasks

@@ -1,4 +1,10 @@
-import { chunkedAt, emptyChunkedList, chunkedPush, chunkedLast } from '../../../core/engine/chunked-list.ts'
+import {
+  chunkedSlice,
+  chunkedAt,
+  emptyChunkedList,
+  chunkedPush,
+  chunkedLast,
+} from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type {
@@ -91,15 +97,11 @@ function recordSend(
   }
 }
 
-function getDeliveries(before: NodeState<ChannelServer>, after: NodeState<ChannelServer>): readonly AppliedEffect[] {
-  const [old, current] = [before.context.disk.effects, after.context.disk.effects]
-  const found: AppliedEffect[] = []
-  for (let i = old.length; i < current.length; i++) {
-    const effect = chunkedAt(current, i)
-    if (effect?.kind === 'message') found.push(effect)
-  }
-  return found
-}
+const effectsSince = (effects: ChunkedList<AppliedEffect>, from: number, kind: AppliedEffect['kind']) =>
+  chunkedSlice(effects, from).filter((effect) => effect.kind === kind)
+
+const getDeliveries = (before: NodeState<ChannelServer>, after: NodeState<ChannelServer>): readonly AppliedEffect[] =>
+  effectsSince(after.context.disk.effects, before.context.disk.effects.length, 'message')
 
 function recordDelivery({ highest, holes }: DeliveryState, position: number): DeliveryState {
   if (position <= highest) return { highest, holes: holes.filter((hole) => hole !== position) }
@@ -160,13 +162,7 @@ const createCounter = <State>(
 /** Returns the number of effects of this kind added in a step. Negative if a crash rolled back unsynced effects. */
 function countNewEffects(kind: AppliedEffect['kind'], before: ChannelServer, after: ChannelServer): number {
   const [old, current] = [before.disk.effects, after.disk.effects]
-  return countFrom(current, old.length, kind) - countFrom(old, current.length, kind)
-}
-
-function countFrom(effects: ChunkedList<AppliedEffect>, from: number, kind: AppliedEffect['kind']): number {
-  let count = 0
-  for (let i = from; i < effects.length; i++) if (chunkedAt(effects, i)?.kind === kind) count++
-  return count
+  return effectsSince(current, old.length, kind).length - effectsSince(old, current.length, kind).length
 }
 
 const delivered = createCounter<ChannelServer>('delivered', 'Messages delivered', 'messages', (before, after) =>
@@ -219,9 +215,8 @@ const overpaid: Metric<Payments, ChannelServer | ChannelClient> = {
     if (old === current) return payments
     const charged = { ...payments.charged }
     const add = (effects: ChunkedList<AppliedEffect>, from: number, sign: number) => {
-      for (let i = from; i < effects.length; i++) {
-        const effect = chunkedAt(effects, i)
-        if (effect?.kind === 'charge') charged[effect.id] = (charged[effect.id] ?? 0) + sign * Number(effect.value)
+      for (const effect of effectsSince(effects, from, 'charge')) {
+        charged[effect.id] = (charged[effect.id] ?? 0) + sign * Number(effect.value)
       }
     }
     add(current, old.length, 1)
@@ -233,14 +228,8 @@ const overpaid: Metric<Payments, ChannelServer | ChannelClient> = {
     Object.entries(charged).reduce((sum, [id, amount]) => sum + Math.max(0, amount - (requested[id] ?? amount)), 0),
 }
 
-function getChargeIds(effects: ChunkedList<AppliedEffect>, from: number): readonly string[] {
-  const ids: string[] = []
-  for (let i = from; i < effects.length; i++) {
-    const effect = chunkedAt(effects, i)
-    if (effect?.kind === 'charge') ids.push(effect.id)
-  }
-  return ids
-}
+const getChargeIds = (effects: ChunkedList<AppliedEffect>, from: number): readonly string[] =>
+  effectsSince(effects, from, 'charge').map(({ id }) => id)
 
 /** Counts stream messages, retransmissions and acknowledgements. Ignores the counter reset caused by a crash. */
 const messages = createCounter<ChannelServer | ChannelClient>('messages', 'Messages', 'messages', (before, after) =>
@@ -284,7 +273,7 @@ const miscounted: Metric<number | null, ChannelServer> = {
   start: () => null,
   step(max, _event, before, { context: { disk, liveCount } }) {
     if (liveCount === null || liveCount === before.context.liveCount) return max
-    return Math.max(max ?? 0, Math.abs(countFrom(disk.effects, 0, 'charge') - liveCount))
+    return Math.max(max ?? 0, Math.abs(effectsSince(disk.effects, 0, 'charge').length - liveCount))
   },
   value: (max) => max,
 }

@@ -8,8 +8,6 @@ const { note, send, startTimer, stopTimer } = paxosSpec
 const broadcast = (server: PaxosServer, message: PaxosMessage): readonly EngineEffect[] =>
   getOtherMembers(server).map((id) => send(id, message))
 
-const formatValue = (value: Value): string => String(value)
-
 // Client requests
 
 const toWaitingClient = ({ from: client, message: { id } }: On<'request'>): WaitingClient => ({ client, id })
@@ -60,9 +58,7 @@ export function sendPrepare(server: PaxosServer, event: Event): Decision {
     effects: [
       startTimer('retry', min, max),
       ...broadcast(server, { type: 'prepare', n }),
-      event.type === 'retryTimeout'
-        ? note('triesAgain', { n })
-        : note('prepares', { wish: formatValue(preferredValue), n }),
+      event.type === 'retryTimeout' ? note('triesAgain', { n }) : note('prepares', { wish: String(preferredValue), n }),
     ],
   }
 }
@@ -77,7 +73,7 @@ export function handlePrepare(server: PaxosServer, { from, message: { n }, confi
   const { promised, accepted } = disk
   if (n < promised && config.rules['keep-promises']) return sendNack(from, n, promised)
   const promiseNote = accepted
-    ? note('promisesAndTells', { from, n, value: formatValue(accepted.value) })
+    ? note('promisesAndTells', { from, n, value: String(accepted.value) })
     : note('promises', { from, n })
   return {
     patch: { highestSeen: Math.max(highestSeen, n), disk: { ...disk, promised: Math.max(promised, n) } },
@@ -143,14 +139,10 @@ function noteProposedValue(
   preferredValue: Value,
   usesOwnValue: boolean,
 ): EngineEffect {
-  const [value, n] = [formatValue(own.value), own.n]
+  const [value, n] = [String(own.value), own.n]
   if (!accepted) return note('proposes', { value, n })
-  if (!usesOwnValue) return note('adopts', { value, n, wish: formatValue(preferredValue) })
-  return note(
-    'ignoresAccepted',
-    { value: formatValue(accepted.value), wish: formatValue(preferredValue) },
-    'surprising',
-  )
+  if (!usesOwnValue) return note('adopts', { value, n, wish: String(preferredValue) })
+  return note('ignoresAccepted', { value: String(accepted.value), wish: String(preferredValue) }, 'surprising')
 }
 
 /**
@@ -171,8 +163,8 @@ export function handleAccept(server: PaxosServer, { from, message: { proposal },
     effects: [
       send(from, { type: 'accepted', n }),
       isBelow
-        ? note('breaksPromise', { promised, value: formatValue(value), n }, 'surprising')
-        : note('accepts', { from, value: formatValue(value), n }),
+        ? note('breaksPromise', { promised, value: String(value), n }, 'surprising')
+        : note('accepts', { from, value: String(value), n }),
     ],
   }
 }
@@ -197,7 +189,7 @@ export function announceChosen(server: PaxosServer): Decision {
   const { proposal, acceptedBy, members } = server
   if (!proposal) return {}
   const { n, value } = proposal
-  const values = { count: acceptedBy.length, members: members.length, n, value: formatValue(value) }
+  const values = { count: acceptedBy.length, members: members.length, n, value: String(value) }
   const { patch, effects } = learnValue(server, value)
   return {
     patch,
@@ -208,7 +200,7 @@ export function announceChosen(server: PaxosServer): Decision {
 export function handleChosen(server: PaxosServer, { from, message: { value } }: On<'chosen'>): Decision {
   if (server.chosen) return {}
   const { patch, effects } = learnValue(server, value)
-  return { patch, effects: [...effects, note('learns', { from, value: formatValue(value) }, 'routine')] }
+  return { patch, effects: [...effects, note('learns', { from, value: String(value) }, 'routine')] }
 }
 
 const learnValue = ({ waitingClients }: PaxosServer, value: Value): Required<Decision> => ({

@@ -1,4 +1,3 @@
-import type { Value } from '../../../core/engine/protocol.ts'
 import { recordAppendSpec } from './definitions.ts'
 import type { Decision, GfsRecord, FileReplica, On, Chunkserver } from './definitions.ts'
 
@@ -6,8 +5,6 @@ const { note, send } = recordAppendSpec
 
 export const isPrimary = ({ self, members }: Chunkserver): boolean => members[0] === self
 export const isRead = (_server: Chunkserver, { message }: On<'request'>): boolean => message.op === 'read'
-
-const formatRecord = (value: Value): string => String(value)
 
 /**
  * Appends a record at the next offset and forwards it to the secondaries (§3.3). The primary does not deduplicate:
@@ -27,7 +24,7 @@ export function handleAppend(server: Chunkserver, { from, message, config }: On<
   return {
     patch: { disk: updated.disk, ...patch },
     effects: [
-      note('places', { client: from, value: formatRecord(value), place: offset }),
+      note('places', { client: from, value: String(value), place: offset }),
       ...secondaries.map((other) => send(other, { type: 'put', place: offset, entry })),
       ...effects,
     ],
@@ -59,7 +56,7 @@ function acknowledge(server: Chunkserver, record: PendingAppend): Decision {
     patch: { pending: server.pending.filter((pending) => pending.id !== id), lastAcked: record },
     effects: [
       note(record.awaiting.length === 0 ? 'done' : 'doesNotWait', {
-        value: formatRecord(value),
+        value: String(value),
         place: offset,
         client,
       }),
@@ -89,6 +86,6 @@ export function handlePut({ disk }: Chunkserver, { from, message: { place, entry
 }
 
 export function handleRead({ disk: { file } }: Chunkserver, { from, message: { id } }: On<'request'>): Decision {
-  const value = file.map((entry) => (entry === null ? '–' : formatRecord(entry.value))).join(' ')
+  const value = file.map((entry) => (entry === null ? '–' : String(entry.value))).join(' ')
   return { effects: [send(from, { type: 'response', id, outcome: 'ok', value, file })] }
 }
