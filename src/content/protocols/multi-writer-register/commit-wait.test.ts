@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import type { Intervention } from '../../../core/engine/interventions.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
 import { crashAndRestart } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
@@ -18,7 +19,7 @@ describe('commit wait', () => {
   })
 
   test('does not acknowledge a retry early, and restarts the wait after a crash', () => {
-    const ackLatencyMs = (script: readonly { atMs: number; do: 'crash' | 'restart'; node: string }[]) =>
+    const ackLatencyMs = (script: readonly Intervention[]) =>
       runToEnd(
         registerScenario({
           nodes: 1,

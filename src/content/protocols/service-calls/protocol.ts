@@ -14,7 +14,7 @@ const admission = [
   { guard: 'isQueueFull', actions: 'rejectQueueFull' },
 ] as const
 
-const rules = { ...processing, ...calls, ...migration, forget: addressCache.forget }
+const rules = { ...processing, ...calls, ...migration, evictExpiredAddresses: addressCache.evictExpiredAddresses }
 
 /** Services that call each other. Each processes one request at a time and responds once its dependencies have. */
 export const protocol = defineProtocol(servicesSpec, rules, {
