@@ -132,7 +132,7 @@ export function App({ initial }: { initial: Workspace }) {
             )}
           </main>
           {onboardingStep !== 'stage' && (
-            <ErrorBoundary view="TimelinePlace" className="page-timeline">
+            <ErrorBoundary view="TimelineSlot" className="page-timeline">
               <TimelineSlot>
                 <PlaybackBar title={isComparing && <TimelineRunLabel />}>
                   <RunControls />

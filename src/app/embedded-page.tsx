@@ -101,7 +101,7 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
             </ErrorBoundary>
           </div>
         </main>
-        <ErrorBoundary view="TimelinePlace" className="page-timeline">
+        <ErrorBoundary view="TimelineSlot" className="page-timeline">
           <TimelineSlot>
             {params.controls && (
               <PlaybackBar>

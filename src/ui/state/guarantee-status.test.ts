@@ -27,7 +27,7 @@ test('explains a guarantee that is undecided at the end', async () => {
 test('dates a violation by the event that caused it, not by when it was detected', async () => {
   // The last copies were lost with the primary, which never restarted.
   expect(guaranteeAtEnd(await runLibraryScenario('E1'), 'acked-writes-survive')).toMatchObject({
-    status: 'broken',
+    status: 'violated',
     violatedAt: 2_345_000,
   })
   // An in-flight message still had the writes when S1 erased them.
