@@ -8,7 +8,7 @@ import type { SubmitFormProps } from '../../features/lecture/exercise/SubmitForm
 const LibraryDrawer = lazyComponent(() => import('./LibraryDrawer.tsx'), 'LibraryDrawer')
 const FaultsPanel = lazyComponent(() => import('../../ui/stage/menu/FaultsPanel.tsx'), 'FaultsPanel')
 const BatchPanel = lazyComponent(() => import('../../features/batch/BatchPanel.tsx'), 'BatchPanel')
-const RunsPanel = lazyComponent(() => import('../../features/runs/RunsPanel.tsx'), 'RunsPanel')
+const RunsPanel = lazyComponent<'RunsPanel', object>(() => import('../../features/runs/RunsPanel.tsx'), 'RunsPanel')
 const ComparePanel = lazyComponent(() => import('../../features/runs/compare/ComparePanel.tsx'), 'ComparePanel')
 const SharePanel = lazyComponent(() => import('../../features/share/SharePanel.tsx'), 'SharePanel')
 const QrDialog = lazyComponent(() => import('../../features/qr-code/QrDialog.tsx'), 'QrDialog')

@@ -6,8 +6,9 @@ import { useUi, type Theme } from '../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
 
 type Text = () => string
+type KeyRow = readonly [key: string | Text, description: Text]
 
-const keys: readonly (readonly [key: Text, does: Text])[] = [
+const keys: readonly KeyRow[] = [
   [strings.space, strings.playPause],
   [strings.arrows, strings.stepEvent],
   [strings.shiftArrows, strings.stepSignificant],
@@ -22,7 +23,7 @@ const keys: readonly (readonly [key: Text, does: Text])[] = [
 ]
 const withShift = (letter: string) => () => strings.withShift({ letter })
 const withOrWithoutShift = (letter: string) => () => strings.withOrWithoutShift({ letter })
-const letterKeys: readonly (readonly [key: string | Text, does: Text])[] = [
+const letterKeys: readonly KeyRow[] = [
   ['W', strings.write],
   ['D C K S', strings.tools],
   ['H', strings.history],
@@ -111,7 +112,7 @@ export function HelpPanel() {
   )
 }
 
-function KeyList({ keys: list }: { keys: readonly (readonly [key: string | Text, does: Text])[] }) {
+function KeyList({ keys: list }: { keys: readonly KeyRow[] }) {
   return (
     <dl className="grid grid-cols-[fit-content(45%)_1fr] gap-x-5 gap-y-1.5 text-14">
       {list.map(([name, description]) => {

@@ -5,7 +5,6 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { useOpener } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
-import { InlineCode } from './InlineCode.tsx'
 import { enterWorkshop } from './enter.ts'
 import { useStoredPrograms } from './program-storage.ts'
 import { strings } from './strings.ts'
@@ -75,3 +74,18 @@ export function ChallengeBrief({ challenge: { number, minutes, intro, task, hint
 }
 
 const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' })
+
+/** Translates a challenge text and renders its backtick spans as code. */
+const InlineCode = ({ text }: { text: string }) =>
+  translate(text)
+    .split('`')
+    .map((part, i) =>
+      i % 2 === 0 ? (
+        part
+      ) : (
+        // oxlint-disable-next-line react/no-array-index-key -- the parts of a sentence are never reordered
+        <code key={i} dir="ltr" className="font-mono text-[0.93em] font-semibold">
+          {part}
+        </code>
+      ),
+    )

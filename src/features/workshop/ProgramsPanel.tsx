@@ -9,7 +9,6 @@ import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { formatTimeAgo } from '../saved-work/relative-time.ts'
-import { createBlankProgramScenario } from './blank-program.ts'
 import { getPreviousSolution, getProgramText, replaceProgramText, type ProgramEditingProps } from './editing-context.ts'
 import { enterWorkshop } from './enter.ts'
 import { CompatibleScenarios } from './CompatibleScenarios.tsx'
@@ -23,6 +22,8 @@ import {
 } from './program-storage.ts'
 import { showWorkshopPanel } from './ui-state.ts'
 import { strings } from './strings.ts'
+import { toProgramFields } from '../../core/engine/user-program.ts'
+import type { Scenario } from '../../core/engine/scenario.ts'
 
 /** Panel for importing and exporting the program, running it in other scenarios and opening stored programs. */
 export function ProgramsPanel(props: ProgramEditingProps) {
@@ -134,3 +135,39 @@ function ProgramRow({ program }: { program: StoredProgram }) {
     </li>
   )
 }
+
+const BLANK_PROGRAM = `// Every server runs this program. The reference lists
+// all that it can say.
+state = {}
+disk = {}
+
+serve('write', (request) => {
+  reply(request)
+})
+
+serve('read', (request) => {
+  reply(request, null)
+})
+`
+
+/** Returns a starter scenario: three servers that store nothing yet, one write and one read. */
+export const createBlankProgramScenario = (): Scenario => ({
+  v: 1,
+  id: 'own',
+  title: strings.blankTitle(),
+  chapter: strings.workshop(),
+  question: strings.question(),
+  sources: [],
+  ...toProgramFields(BLANK_PROGRAM),
+  nodes: 3,
+  clients: 2,
+  network: { delayMs: [10, 20], clientDelayMs: [4, 8] },
+  seed: 1,
+  endMs: 3000,
+  workload: [
+    { atMs: 50, client: 'c1', op: 'write', key: 'x', value: 1 },
+    { atMs: 300, client: 'c2', op: 'read', key: 'x' },
+  ],
+  script: [],
+  expect: [],
+})

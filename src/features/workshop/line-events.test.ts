@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { toProgramFields } from '../../core/engine/user-program.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
-import { createBlankProgramScenario } from './blank-program.ts'
+import { createBlankProgramScenario } from './ProgramsPanel.tsx'
 import {
   getLineEvents,
   findLineForFailureStep,

@@ -7,8 +7,10 @@ import { mountStrip } from '../../../ui/timeline/strip/mount-strip.ts'
 import { subscribeThrottled } from '../../../ui/state/throttled-subscribe.ts'
 import { startAnimationLoop } from '../../../ui/state/animation-loop.ts'
 import { strings } from '../strings.ts'
-import { attachLabLink } from './lab-link.ts'
 import { FigureController, type FigureControllerOptions } from './FigureController.ts'
+import { LinkError } from '../../../runtime/share-link/error.ts'
+import { createUncheckedLink } from '../../share/workspace-link.ts'
+import type { Scenario } from '../../../core/engine/scenario.ts'
 
 export interface FigureViewOptions extends Pick<
   FigureControllerOptions,
@@ -160,4 +162,32 @@ export class FigureView {
     this.getPart('span', '.essay-live').replaceChildren(bold, rest)
     this.options.onChange(this)
   }
+}
+
+/** Makes a link open the figure's current state in the lab. `href` is updated on hover, focus or click. */
+function attachLabLink(
+  link: HTMLAnchorElement,
+  controller: FigureController,
+  { labUrl, origin, signal }: { labUrl: string; origin: Scenario; signal: AbortSignal },
+): void {
+  const updateHref = async (): Promise<void> => {
+    await controller.ensureLoaded()
+    const player = controller.current?.player
+    if (!player) return
+    try {
+      link.href =
+        labUrl + (await createUncheckedLink({ origin, isPreset: true, protocol: player.run().plan.protocol, player }))
+    } catch (error) {
+      if (!(error instanceof LinkError)) throw error
+    }
+  }
+  // Update early, in case the link is copied or opened in a new tab.
+  for (const type of ['pointerenter', 'pointerdown', 'focus'])
+    link.addEventListener(type, () => void updateHref(), { signal })
+  const onClick = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return
+    event.preventDefault()
+    void updateHref().finally(() => open(link.href, link.target || '_self'))
+  }
+  link.addEventListener('click', onClick, { signal })
 }

@@ -1,14 +1,14 @@
 import { getFigureScenario, type FigureData } from '../chapter.ts'
 import { FigureView, type FigureViewOptions } from './FigureView.ts'
 import { attachProseControl } from './prose-controls.ts'
-import { fitFiguresForPrint } from './print.ts'
-import { createCaptionAnnouncer } from './announcer.ts'
+import type { FigureCaption } from '../../../view-model/essay/figure.ts'
 import '../essay.css'
 import '../figure.css'
 
 /** Fraction of a figure that must be visible for it to play. */
 const MIN_VISIBLE_RATIO = 0.35
 const PRELOAD_INTERVAL_MS = 1200
+const ANNOUNCE_DEBOUNCE_MS = 700
 
 /** Makes the figures of an `EssayArticle` interactive, loading each lazily. Returns a cleanup function. */
 export function hydrateFigures(
@@ -108,3 +108,37 @@ const isCaptionBelowFold = (element: HTMLElement): boolean =>
 
 const scrollToFigure = (element: HTMLElement, isInstant: boolean): void =>
   element.scrollIntoView({ block: 'nearest', behavior: isInstant ? 'instant' : 'smooth' })
+
+/** Scales live stages to the paper size while printing. Needed for essays without still images. */
+function fitFiguresForPrint(article: HTMLElement, signal: AbortSignal): void {
+  const stages = [...article.querySelectorAll('.essay-stage:not(:has(.essay-still)) > svg')]
+  const sizes = new Map<Element, DOMRectReadOnly>()
+  const observer = new ResizeObserver((entries) => {
+    for (const { target, contentRect } of entries) sizes.set(target, contentRect)
+  })
+  for (const stage of stages) observer.observe(stage)
+  const fit = () => sizes.forEach(({ width, height }, stage) => stage.setAttribute('viewBox', `0 0 ${width} ${height}`))
+  addEventListener('beforeprint', fit, { signal })
+  addEventListener('afterprint', () => stages.forEach((stage) => stage.removeAttribute('viewBox')), {
+    signal,
+  })
+  signal.addEventListener('abort', () => observer.disconnect())
+}
+
+/** Announces captions to screen readers after an interaction, or when more than their numbers change. */
+function createCaptionAnnouncer(parent: HTMLElement, signal: AbortSignal) {
+  const output = Object.assign(document.createElement('output'), { className: 'sr-only' })
+  parent.append(output)
+  signal.addEventListener('abort', () => output.remove())
+  let lastShape: string | undefined
+  let latest = ''
+  let timer: ReturnType<typeof setTimeout> | undefined
+  return ({ lead, rest }: FigureCaption, isInteraction: boolean): void => {
+    latest = lead + rest
+    const shape = latest.replaceAll(/[\d,.]+/g, '')
+    if (shape === lastShape && !isInteraction) return
+    lastShape = shape
+    clearTimeout(timer)
+    timer = setTimeout(() => output.replaceChildren(latest), ANNOUNCE_DEBOUNCE_MS)
+  }
+}

@@ -6,9 +6,13 @@ import { urlsFromBook, getFigureLabUrl } from '../urls.ts'
 import { hydrateFigures } from '../interactive/hydrate.ts'
 import type { FigureData } from '../chapter.ts'
 import { acceptChapterFiles } from '../custom/file-drop.ts'
-import { initEmbedCode, applyEmbedMode } from './embedding.ts'
+import { buildEmbedSnippet } from '../../share/embed/snippet.ts'
+import { getShareSite } from '../../share/share-url.ts'
 
 /** Entry point of the book's static pages. Loads neither React nor the main app. */
+
+/** Iframe sizes in px. A figure has room for the prose that controls it; a chapter scrolls. */
+const sizes = { figure: { width: 720, height: 720 }, chapter: { width: 1200, height: 800 } }
 
 const article = document.querySelector('article')
 const figureJson = document.getElementById('cast')?.textContent
@@ -21,3 +25,32 @@ if (article && figureJson) {
   initEmbedCode()
 }
 acceptChapterFiles(urlsFromBook.lab)
+
+/** Keeps the embed code below the chapter in sync with the selected figure. */
+function initEmbedCode(): void {
+  const select = document.querySelector<HTMLSelectElement>('.book-teachers select')
+  const code = document.querySelector<HTMLTextAreaElement>('.book-teachers textarea')
+  if (!select || !code) return
+  const site = getShareSite(new URL(urlsFromBook.lab, location.href).href, false, import.meta.env.FAULTLINE_URL)
+  if (site.reach === 'nowhere') return
+  document.querySelector('[data-reach]')?.toggleAttribute('hidden', site.reach === 'everyone')
+  const update = () => {
+    const figure = select.value
+    const url = new URL(`book/${location.pathname.split('/').at(-1)}`, site.url)
+    url.search = new URLSearchParams({ embed: '1', ...(figure !== '' && { figure }) }).toString()
+    code.value = buildEmbedSnippet(url.href, document.title, figure === '' ? sizes.chapter : sizes.figure)
+  }
+  update()
+  select.addEventListener('change', update)
+  code.addEventListener('focus', () => code.select())
+}
+
+/** Adapts the page to an iframe: links open in a new tab, and `?figure=` shows only that figure and its controls. */
+function applyEmbedMode(root: HTMLElement): void {
+  for (const link of root.querySelectorAll('a')) link.target = '_blank'
+  const name = CSS.escape(new URLSearchParams(location.search).get('figure') ?? '')
+  const selector = `[data-name="${name}"], [data-of="${name}"]:not([data-node])`
+  const parts = root.querySelectorAll(`:is(.essay-scene, .essay-prose > *):has(${selector})`)
+  for (const part of parts) part.toggleAttribute('data-alone', true)
+  document.documentElement.dataset['embed'] = parts.length > 0 ? 'figure' : 'chapter'
+}

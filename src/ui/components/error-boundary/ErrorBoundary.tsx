@@ -1,7 +1,7 @@
 import { Component, createContext, use, useCallback, useEffect, useRef, useState, type ReactNode } from 'react'
 import { WorkspaceContext } from '../../state/usePlayer.ts'
 import { Button } from '../Button.tsx'
-import { strings as commonStrings, strings } from '../strings.ts'
+import { strings } from '../strings.ts'
 import { strings as viewNames } from './strings.ts'
 
 /** Renders the failed children again. `isAutomatic` is true if the user did not ask for the retry. */
@@ -42,7 +42,7 @@ interface ErrorBoundaryProps {
 export const ErrorBoundary = ({ view, className = '', children }: ErrorBoundaryProps) => (
   <BaseErrorBoundary
     renderFallback={(retry) => (
-      <ViewError text={commonStrings.viewFailed({ view: viewNames[view]() })} className={className} retry={retry} />
+      <ViewError text={strings.viewFailed({ view: viewNames[view]() })} className={className} retry={retry} />
     )}
   >
     {children}
@@ -75,11 +75,11 @@ function ViewError({ text, className, retry }: ViewErrorProps) {
     >
       <p className="max-w-160 text-14">{text}</p>
       <Button variant="outline" className="text-14" onClick={() => retry()}>
-        {commonStrings.tryAgain()}
+        {strings.tryAgain()}
       </Button>
       {close && (
         <Button className="text-14" onClick={close}>
-          {commonStrings.closeView()}
+          {strings.closeView()}
         </Button>
       )}
     </div>

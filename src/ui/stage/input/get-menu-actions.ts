@@ -5,8 +5,8 @@ import type { MenuAction } from './actions/menu-action.ts'
 import { getLinkActions } from './actions/link-actions.ts'
 import { getMessageActions } from './actions/message-actions.ts'
 import { getNodeActions } from './actions/node-actions.ts'
-import { getRegionActions } from './actions/region-actions.ts'
-import { findInterceptableMessage } from './intervention-builders.ts'
+import { strings } from './actions/strings.ts'
+import { buildRegionToggle, findInterceptableMessage, isRegionIsolated } from './intervention-builders.ts'
 
 /** Returns the actions available for a target. Empty if the target is gone, such as a delivered message. */
 export function getMenuActions(target: StageTarget, world: World, plan: Plan): readonly MenuAction[] {
@@ -19,7 +19,9 @@ export function getMenuActions(target: StageTarget, world: World, plan: Plan): r
     }
     case 'link':
       return getLinkActions(target.from, target.to, world, plan)
-    case 'region':
-      return getRegionActions(target.nodes, world)
+    case 'region': {
+      const label = isRegionIsolated(target.nodes, world) ? strings.reconnectRegion() : strings.cutOffRegion()
+      return [{ id: 'region', label, intervention: buildRegionToggle(target.nodes, world) }]
+    }
   }
 }

@@ -7,6 +7,7 @@ import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import { isResultFresh, watchCounterfactual, type CounterfactualResult } from './watch-counterfactual.ts'
 import type { LaneDiff } from './lane-diff.ts'
 import type { EditComparison } from './worker-api.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
 
 /** Shares one `watchCounterfactual` among all subscribers, and stops it when the last one leaves. */
 class CounterfactualStore {
@@ -38,13 +39,7 @@ class CounterfactualStore {
 
 const NO_FINDINGS: readonly Finding[] = []
 
-const stores = new WeakMap<Player, CounterfactualStore>()
-
-function getStore(player: Player): CounterfactualStore {
-  const store = stores.get(player) ?? new CounterfactualStore(player)
-  stores.set(player, store)
-  return store
-}
+const getStore = memoizeWeak((player: Player) => new CounterfactualStore(player))
 
 /** Returns the effect of the last edit up to the playhead, or `null` if there is none or it is pending. */
 export function useLastEditEffect(): EditComparison | null {

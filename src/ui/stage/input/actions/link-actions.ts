@@ -4,7 +4,7 @@ import type { Plan } from '../../../../core/engine/plan.ts'
 import { getNodeName } from '../../../../view-model/scene/display-names.ts'
 import { arePartitioned } from '../../../../view-model/scene/link-model.ts'
 import { hasLinkFault } from '../intervention-builders.ts'
-import type { MenuAction, FormFieldSpec } from './menu-action.ts'
+import { createAction, numberField, type MenuAction, type FormFieldSpec } from './menu-action.ts'
 import { strings } from './strings.ts'
 
 export function getLinkActions(from: NodeId, to: NodeId, world: World, plan: Plan): readonly MenuAction[] {
@@ -18,12 +18,7 @@ export function getLinkActions(from: NodeId, to: NodeId, world: World, plan: Pla
   }
   const isCut = (x: NodeId, y: NodeId): boolean =>
     world.links.some((link) => link.from === x && link.to === y && link.cut)
-  const heal: MenuAction = {
-    id: 'heal',
-    label: strings.heal(),
-    hint: strings.healHint(),
-    intervention: { do: 'heal', from, to },
-  }
+  const heal = createAction({ do: 'heal', from, to }, strings.heal(), strings.healHint())
   return [
     // Healing one link has no effect across a partition.
     ...(hasLinkFault(from, to, world) && !arePartitioned(from, to, world) ? [heal] : []),
@@ -36,51 +31,20 @@ export function getLinkActions(from: NodeId, to: NodeId, world: World, plan: Pla
       id: 'slow',
       label: strings.slowDown(),
       intervention: { do: 'slowLink', from, to, delayMs: 100 },
-      form: [
-        {
-          name: 'delayMs',
-          label: strings.extraDelay(),
-          unit: strings.ms(),
-          kind: 'number',
-          value: 100,
-          min: 0,
-        },
-        oneWayField,
-      ],
+      form: [numberField('delayMs', strings.extraDelay(), strings.ms(), 100, { min: 0 }), oneWayField],
     },
     {
       id: 'lossy',
       label: strings.lossy(),
       intervention: { do: 'lossy', from, to, pct: 30 },
-      form: [
-        {
-          name: 'pct',
-          label: strings.lossRate(),
-          unit: strings.percent(),
-          kind: 'number',
-          value: 30,
-          min: 0,
-          max: 100,
-        },
-        oneWayField,
-      ],
+      form: [numberField('pct', strings.lossRate(), strings.percent(), 30, { min: 0, max: 100 }), oneWayField],
     },
     {
       id: 'narrow',
       label: strings.narrow(),
       hint: strings.narrowHint(),
       intervention: { do: 'bandwidth', from, to, kbps: 64 },
-      form: [
-        {
-          name: 'kbps',
-          label: strings.bandwidth(),
-          unit: strings.kbps(),
-          kind: 'number',
-          value: 64,
-          min: 0.001,
-        },
-        oneWayField,
-      ],
+      form: [numberField('kbps', strings.bandwidth(), strings.kbps(), 64, { min: 0.001 }), oneWayField],
     },
     ...(world.sides.length > 0
       ? [{ id: 'healAll', label: strings.healAll(), intervention: { do: 'heal' } } as const]

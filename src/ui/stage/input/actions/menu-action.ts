@@ -7,7 +7,7 @@ export type FormFieldSpec = {
   readonly label: string
   readonly unit?: string
 } & (
-  | { readonly kind: 'number'; readonly value: number; readonly min?: number; readonly max?: number }
+  | ({ readonly kind: 'number'; readonly value: number } & Bounds)
   /** A field whose input is parsed as a number if it looks like one, and is otherwise kept as text. */
   | { readonly kind: 'value'; readonly value: string }
   | { readonly kind: 'text'; readonly value: string }
@@ -15,6 +15,10 @@ export type FormFieldSpec = {
   | ChoiceField
   | { readonly kind: 'several'; readonly value: readonly string[]; readonly choices: readonly Choice[] }
 )
+interface Bounds {
+  readonly min?: number
+  readonly max?: number
+}
 interface ChoiceField {
   readonly kind: 'choice'
   readonly value: string
@@ -37,6 +41,21 @@ export interface MenuAction {
   readonly intervention: UntimedIntervention
   /** Fields to fill in before the intervention is applied. See `buildInterventionFromForm`. */
   readonly form?: readonly FormFieldSpec[]
+}
+
+/** Creates an action whose id is the kind of its intervention. */
+export function createAction(intervention: UntimedIntervention, label: string, hint: string): MenuAction {
+  return { id: intervention.do, label, hint, intervention }
+}
+
+export function numberField(
+  name: string,
+  label: string,
+  unit: string,
+  value: number,
+  range: Bounds = {},
+): FormFieldSpec {
+  return { name, label, unit, kind: 'number', value, ...range }
 }
 
 export type FormValue = string | number | boolean | readonly string[]

@@ -1,32 +1,17 @@
 import type { InFlightMessage, World } from '../../../../core/engine/world.ts'
 import { isLinkBlocked } from '../../../../view-model/scene/link-model.ts'
 import { toMessageRef } from '../intervention-builders.ts'
-import type { MenuAction, FormFieldSpec } from './menu-action.ts'
+import { createAction, type MenuAction, type FormFieldSpec } from './menu-action.ts'
 import { strings } from './strings.ts'
 
 export function getMessageActions(message: InFlightMessage, world: World): readonly MenuAction[] {
   const ref = toMessageRef(message.messageId)
-  const drop: MenuAction = {
-    id: 'drop',
-    label: strings.drop(),
-    hint: strings.dropHint(),
-    intervention: { do: 'drop', ...ref },
-  }
+  const drop = createAction({ do: 'drop', ...ref }, strings.drop(), strings.dropHint())
   // A message on a blocked link will be lost anyway, so only Drop is offered.
   if (isLinkBlocked(message.messageId.from, message.messageId.to, world)) return [drop]
   const release: MenuAction = { id: 'release', label: strings.deliver(), intervention: { do: 'release', ...ref } }
-  const hold: MenuAction = {
-    id: 'hold',
-    label: strings.hold(),
-    hint: strings.holdHint(),
-    intervention: { do: 'hold', ...ref },
-  }
-  const duplicate: MenuAction = {
-    id: 'duplicate',
-    label: strings.duplicate(),
-    hint: strings.duplicateHint(),
-    intervention: { do: 'duplicate', ...ref },
-  }
+  const hold = createAction({ do: 'hold', ...ref }, strings.hold(), strings.holdHint())
+  const duplicate = createAction({ do: 'duplicate', ...ref }, strings.duplicate(), strings.duplicateHint())
   const form = buildTamperForm(message)
   const tamper: MenuAction = {
     id: 'tamper',

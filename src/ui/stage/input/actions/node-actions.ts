@@ -3,7 +3,7 @@ import { toggleFaultKinds } from '../../../../core/engine/interventions.ts'
 import type { Plan } from '../../../../core/engine/plan.ts'
 import type { NodeView, World } from '../../../../core/engine/world.ts'
 import { buildPartition } from '../intervention-builders.ts'
-import type { MenuAction } from './menu-action.ts'
+import { createAction, numberField, type MenuAction } from './menu-action.ts'
 import { camelCaseToWords } from '../../../../view-model/scene/display-names.ts'
 import { toggleFaultStrings } from '../../../../view-model/scene/fault-strings.ts'
 import { getClientRequestActions, getOperatorActions, getServerRequestActions } from './request-actions.ts'
@@ -34,12 +34,7 @@ function clientActions(node: NodeId, view: NodeView, world: World, plan: Plan): 
 }
 
 function lifecycleActions(node: NodeId, { state }: NodeView): readonly MenuAction[] {
-  const crash: MenuAction = {
-    id: 'crash',
-    label: strings.crash(),
-    hint: strings.crashHint(),
-    intervention: { do: 'crash', node },
-  }
+  const crash = createAction({ do: 'crash', node }, strings.crash(), strings.crashHint())
   const wipe: MenuAction = {
     id: 'wipe',
     label: strings.wipe(),
@@ -49,32 +44,11 @@ function lifecycleActions(node: NodeId, { state }: NodeView): readonly MenuActio
   }
   switch (state.up) {
     case 'down':
-      return [
-        {
-          id: 'restart',
-          label: strings.restart(),
-          hint: strings.restartHint(),
-          intervention: { do: 'restart', node },
-        },
-        wipe,
-      ]
+      return [createAction({ do: 'restart', node }, strings.restart(), strings.restartHint()), wipe]
     case 'paused':
-      return [
-        {
-          id: 'resume',
-          label: strings.resume(),
-          hint: strings.resumeHint(),
-          intervention: { do: 'resume', node },
-        },
-        crash,
-        wipe,
-      ]
+      return [createAction({ do: 'resume', node }, strings.resume(), strings.resumeHint()), crash, wipe]
     case 'up':
-      return [
-        crash,
-        { id: 'pause', label: strings.pause(), hint: strings.pauseHint(), intervention: { do: 'pause', node } },
-        wipe,
-      ]
+      return [crash, createAction({ do: 'pause', node }, strings.pause(), strings.pauseHint()), wipe]
   }
 }
 
@@ -121,14 +95,9 @@ const clockActions = (node: NodeId, { slowUs, clock }: NodeView): readonly MenuA
     hint: strings.slowHint(),
     intervention: { do: 'slow', node, delayMs: 50 },
     form: [
-      {
-        name: 'delayMs',
-        label: strings.extraTimePerEvent(),
-        unit: strings.ms(),
-        kind: 'number',
-        value: slowUs > 0 ? microsToMs(slowUs) : 50,
+      numberField('delayMs', strings.extraTimePerEvent(), strings.ms(), slowUs > 0 ? microsToMs(slowUs) : 50, {
         min: 0,
-      },
+      }),
     ],
   },
   {
@@ -136,13 +105,12 @@ const clockActions = (node: NodeId, { slowUs, clock }: NodeView): readonly MenuA
     label: strings.skew(),
     intervention: { do: 'skew', node, offsetMs: 5000 },
     form: [
-      {
-        name: 'offsetMs',
-        label: strings.clockOffset(),
-        unit: strings.ms(),
-        kind: 'number',
-        value: clock.offset === 0 ? 5000 : Math.round(microsToMs(clock.offset)),
-      },
+      numberField(
+        'offsetMs',
+        strings.clockOffset(),
+        strings.ms(),
+        clock.offset === 0 ? 5000 : Math.round(microsToMs(clock.offset)),
+      ),
     ],
   },
   {
@@ -151,15 +119,10 @@ const clockActions = (node: NodeId, { slowUs, clock }: NodeView): readonly MenuA
     hint: strings.driftHint(),
     intervention: { do: 'drift', node, driftPpm: 10_000 },
     form: [
-      {
-        name: 'driftPpm',
-        label: strings.driftRate(),
-        unit: strings.ppm(),
-        kind: 'number',
-        value: clock.driftPpm === 0 ? 10_000 : clock.driftPpm,
+      numberField('driftPpm', strings.driftRate(), strings.ppm(), clock.driftPpm === 0 ? 10_000 : clock.driftPpm, {
         min: -500_000,
         max: 1_000_000,
-      },
+      }),
     ],
   },
 ]

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { buildRunTree, type RunTreeNode } from './run-tree.ts'
+import { buildRunTree, type RunTreeNode } from './RunsPanel.tsx'
 
 interface Lineage {
   readonly id: string
