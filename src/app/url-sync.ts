@@ -101,7 +101,7 @@ export function listenForLinks(opener: WorkspaceOpener): () => void {
   addEventListener(
     'popstate',
     () => {
-      if (isAppEntry() && location.hash.length > 1) void opener.link(location.hash, 'by Back')
+      if (isAppEntry() && location.hash.length > 1) void opener.link(location.hash, 'popstate')
     },
     { signal },
   )

@@ -9,7 +9,7 @@ export function createWorkspaceOpener(
   current: Workspace,
   setWorkspace: (workspace: Workspace) => void,
 ): WorkspaceOpener {
-  const open = async (load: () => Promise<Workspace>, trigger?: 'by Back') => {
+  const open = async (load: () => Promise<Workspace>, trigger?: 'popstate') => {
     useUi.getState().longTask?.cancel()
     try {
       const workspace = await load()

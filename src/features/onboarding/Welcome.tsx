@@ -95,10 +95,10 @@ export function WelcomeCaption() {
   const { player } = workspace
   const message = useWelcomeMessage()
   const step = message?.step
-  const [bet, setBet] = useState<'saidStay' | 'saidGo'>()
+  const [prediction, setPrediction] = useState<'predictedKept' | 'predictedLost'>()
   const section = useRef<HTMLElement>(null)
   const isPaused = usePlayerState().status === 'paused'
-  if (bet && step !== 'healed' && step !== 'lost') setBet(undefined)
+  if (prediction && step !== 'healed' && step !== 'lost') setPrediction(undefined)
   useEffect(() => {
     if (step === undefined) useUi.setState({ onboardingStep: 'timeline' })
     if (step !== 'bet' && step !== 'lost' && step !== 'safe') return undefined
@@ -121,8 +121,8 @@ export function WelcomeCaption() {
       {label}
     </Button>
   )
-  const heal = (answer: typeof bet) => () => {
-    setBet(answer)
+  const heal = (answer: typeof prediction) => () => {
+    setPrediction(answer)
     intervene(player, { do: 'heal' })
   }
   const seeFix = () => {
@@ -142,8 +142,8 @@ export function WelcomeCaption() {
     invite: renderButton(strings.drawForMe(), 'outline', () => intervene(player, welcomePartition)),
     bet: (
       <>
-        {renderButton(strings.predictKept({ count: message.count }), 'outline', heal('saidStay'))}
-        {renderButton(strings.predictLost({ count: message.count }), 'outline', heal('saidGo'))}
+        {renderButton(strings.predictKept({ count: message.count }), 'outline', heal('predictedKept'))}
+        {renderButton(strings.predictLost({ count: message.count }), 'outline', heal('predictedLost'))}
       </>
     ),
     lost: (
@@ -172,7 +172,7 @@ export function WelcomeCaption() {
           {message.text}
         </span>{' '}
         <span className="welcome-detail">
-          {message.detail} {step === 'lost' && bet && strings[bet]()}
+          {message.detail} {step === 'lost' && prediction && strings[prediction]()}
         </span>
       </output>
       <div key={step} className="welcome-ways">

@@ -86,6 +86,6 @@ export function WorkshopPanels({ context, text }: ProgramEditingProps) {
   const hasDrawer = useUi((ui) => ui.drawer !== null)
   if (hasDrawer) return null
   if (panel === 'reference') return <ApiReference onClose={() => showWorkshopPanel(null)} />
-  if (panel === 'handIns') return context.challenge && <ProgramSubmissions challenge={context.challenge} />
+  if (panel === 'submissions') return context.challenge && <ProgramSubmissions challenge={context.challenge} />
   return panel === 'programs' && <ProgramsPanel context={context} text={text} />
 }

@@ -46,7 +46,7 @@ export function ProgramsPanel(props: ProgramEditingProps) {
       </Section>
       {props.context.challenge && (
         <Section title={strings.forTeachers()}>
-          <Button variant="outline" className="text-14" onClick={() => showWorkshopPanel('handIns')}>
+          <Button variant="outline" className="text-14" onClick={() => showWorkshopPanel('submissions')}>
             {strings.gradeSubmissions()}
           </Button>
         </Section>

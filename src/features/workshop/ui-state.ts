@@ -5,7 +5,7 @@ import type { ProgramEditor } from './editor/mount.ts'
 interface WorkshopUiState {
   /** The side that is shown on screens too narrow for both. */
   readonly side: 'program' | 'run'
-  readonly panel: 'reference' | 'programs' | 'handIns' | null
+  readonly panel: 'reference' | 'programs' | 'submissions' | null
   readonly hoveredMessage: MessageId | null
   readonly editor: ProgramEditor | null
 }

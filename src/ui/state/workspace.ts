@@ -57,8 +57,8 @@ export function createSingleRunWorkspace(at: Micros, workspace: Workspace, run =
 
 /** Functions that replace the open workspace. */
 export interface WorkspaceOpener {
-  /** Opens a share link. `'by Back'` means history navigation, where the URL is already set. */
-  link(text: string, how?: 'by Back'): Promise<void>
+  /** Opens a share link. `'popstate'` means history navigation, where the URL is already set. */
+  link(text: string, trigger?: 'popstate'): Promise<void>
   preset(id: string, variant?: string): Promise<void>
   /** Opens the workspace that `load` returns, for example from a file or from browser storage. */
   workspace(load: () => Promise<Workspace>): Promise<void>

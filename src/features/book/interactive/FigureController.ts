@@ -48,7 +48,7 @@ export class FigureController {
   private intent: 'play' | 'pause' | undefined
   /** Remaining autoplays of a figure with `runs: whole`. Set to 0 when the reader interacts. */
   private autoplaysLeft = AUTOPLAY_COUNT
-  private readonly timers: Partial<Record<'rest' | 'alone' | 'finger', ReturnType<typeof setTimeout>>> = {}
+  private readonly timers: Partial<Record<'replay' | 'idle' | 'drag', ReturnType<typeof setTimeout>>> = {}
 
   constructor(figure: Figure, options: FigureControllerOptions) {
     this.figure = figure
@@ -102,7 +102,7 @@ export class FigureController {
     if (!isSameDrag && this.current && this.undoStack.at(-1) !== this.current) this.undoStack.push(this.current)
     this.setting = { ...this.setting, [name]: value }
     this.options.onChange()
-    if (this.figure.table) this.setTimer('finger', DRAG_DEBOUNCE_MS, () => void this.ensureLoaded())
+    if (this.figure.table) this.setTimer('drag', DRAG_DEBOUNCE_MS, () => void this.ensureLoaded())
     else void this.ensureLoaded()
   }
 
@@ -212,10 +212,10 @@ export class FigureController {
 
   private handlePlayerChange(): void {
     if (this.isLive) {
-      clearTimeout(this.timers.rest)
+      clearTimeout(this.timers.replay)
       const isOver = this.current?.player.getState().status === 'ended'
       if (isOver && !this.hasUserActions && this.shouldPlay())
-        this.setTimer('rest', RESTART_DELAY_MS, () => this.restart())
+        this.setTimer('replay', RESTART_DELAY_MS, () => this.restart())
     }
     this.options.onChange()
   }
@@ -233,7 +233,7 @@ export class FigureController {
   private stopAtResult(): void {
     if (this.isLive || this.intent !== 'play' || this.hasUserActions || this.progress !== undefined) return
     this.seekToResult()
-    this.setTimer('rest', AUTOPLAY_PAUSE_MS, () => (this.isVisible ? this.autoplay() : undefined))
+    this.setTimer('replay', AUTOPLAY_PAUSE_MS, () => (this.isVisible ? this.autoplay() : undefined))
   }
 
   private shouldPlay(): boolean {
@@ -263,7 +263,7 @@ export class FigureController {
 
   /** Schedules a reset for when the reader is idle. A visible figure keeps its setting. */
   private scheduleReset(): void {
-    this.setTimer('alone', IDLE_RESET_MS, () => {
+    this.setTimer('idle', IDLE_RESET_MS, () => {
       if (this.hasUserActions && (!this.isVisible || (this.isLive && this.shouldPlay()))) this.restart()
       if (this.isVisible || this.undoStack.length === 0) return
       this.undoStack = []

@@ -8,7 +8,7 @@ import { easedProgress, type Animator } from './animator.ts'
 
 const DURATION_MS = 900
 /** For each shard: its angle on the rim in radians, how far it flies, and its size. */
-const SHARDS: readonly (readonly [turn: number, far: number, size: number])[] = [
+const SHARDS: readonly (readonly [angle: number, distance: number, size: number])[] = [
   [-2.7, 34, 5],
   [-2.1, 71, 10],
   [-1.2, 67, 8],

@@ -67,7 +67,7 @@ function Field({ field, values, onChange }: FieldProps) {
       </Checkbox>
     )
   }
-  if (field.kind === 'several') {
+  if (field.kind === 'multiChoice') {
     return (
       <CheckboxGroup
         label={field.label}

@@ -2,7 +2,7 @@
 export interface LaneSizes {
   readonly header: number
   readonly footer: number
-  readonly spacingRange: readonly [least: number, most: number]
+  readonly spacingRange: readonly [min: number, max: number]
   readonly bandHeight: number
   readonly tickHalfHeight: number
   readonly markerRadius: number

@@ -89,7 +89,7 @@ export function getTickInterval(scale: number, minGapPx = MIN_TICK_GAP_PX): numb
 }
 
 export interface RowSizes extends PaneSizes {
-  readonly spacingRange: readonly [least: number, most: number]
+  readonly spacingRange: readonly [min: number, max: number]
 }
 
 /** Returns the row spacing and total height for a pane. `reservedPx` is the height used by other content. */

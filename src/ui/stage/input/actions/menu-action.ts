@@ -13,7 +13,7 @@ export type FormFieldSpec = {
   | { readonly kind: 'text'; readonly value: string }
   | { readonly kind: 'toggle'; readonly value: boolean }
   | ChoiceField
-  | { readonly kind: 'several'; readonly value: readonly string[]; readonly choices: readonly Choice[] }
+  | { readonly kind: 'multiChoice'; readonly value: readonly string[]; readonly choices: readonly Choice[] }
 )
 interface Bounds {
   readonly min?: number
@@ -95,7 +95,7 @@ function parseField(field: FormFieldSpec, input: FormValue): Value | undefined {
       return input === '' ? undefined : String(input)
     case 'toggle':
       return input === true
-    case 'several':
+    case 'multiChoice':
       return Array.isArray(input) ? input : field.value
   }
 }

@@ -159,7 +159,7 @@ function buildServerField(argument: ServerArgument, world: World, plan: Plan, re
   const candidates = view && argument.candidates?.(view.state)
   const current = choices.filter(({ value }) => candidates?.includes(value) ?? true)
   if (argument.in === 'value') {
-    return { name: 'value', label, kind: 'several', value: current.map(({ value }) => value), choices }
+    return { name: 'value', label, kind: 'multiChoice', value: current.map(({ value }) => value), choices }
   }
   const mustDiffer = argument.except === 'asked' && receiver === undefined
   const value = current[mustDiffer ? 1 : 0]?.value ?? ''
