@@ -92,7 +92,7 @@ const choiceControl = objectSchema({
   ),
 })
 
-/** A bound on a metric, as in a scenario's `expect`. `view-model/essay/metrics.ts` defines the metrics. */
+/** A bound on a metric, as in a scenario's `expect`. `figure-metrics.ts` defines the metrics. */
 const condition = objectSchema({
   measure: textSchema,
   min: v.optional(numberSchema),
