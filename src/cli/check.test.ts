@@ -1,15 +1,14 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { testCases } from '../testing/test-cases.ts'
 import { fixturePath, hasTestData, testDataPath, testDataTitle } from '../testing/test-data.ts'
 import { sequentialEdn } from '../core/history-formats/testing/history-helpers.ts'
 import { checkCommand } from './check-command.ts'
 import { simCommand } from './sim-command.ts'
+import { createTempFolder, getErrorMessage } from '../testing/cli-helpers.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const folder = createTempFolder()
 
 let out = ''
 beforeEach(() => {
@@ -23,11 +22,6 @@ const writeTempFile = (text: string, name = 'mine.edn'): string => {
   writeFileSync(file, text)
   return file
 }
-const getErrorMessage = (promise: Promise<unknown>): Promise<string> =>
-  promise.then(
-    () => 'none',
-    (error: Error) => error.message.split('\n')[0] ?? '',
-  )
 interface JsonResult {
   readonly id: string
   readonly holds: boolean | null

@@ -1,15 +1,14 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { RunReport } from './sim-json-output.ts'
 import { encodeLinkFormatA } from '../runtime/share-link/run-link.ts'
 import type { BatchTotals } from '../runtime/batch/totals.ts'
 import { simCommand } from './sim-command.ts'
 import { linkCommand } from './link-command.ts'
+import { createTempFolder, getErrorMessage } from '../testing/cli-helpers.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const folder = createTempFolder()
 
 let out = ''
 let err = ''
@@ -51,11 +50,6 @@ const runAsJson = async (args: readonly string[]): Promise<unknown> => {
   await simCommand([...args, '--json'])
   return JSON.parse(out)
 }
-const getErrorMessage = (promise: Promise<unknown>): Promise<string> =>
-  promise.then(
-    () => 'none',
-    (error: Error) => error.message.split('\n')[0] ?? '',
-  )
 
 describe('sim --json', () => {
   test('prints one object with the documented keys', async () => {

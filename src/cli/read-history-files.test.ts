@@ -1,11 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { readHistoryFile } from './read-history-files.ts'
+import { createTempFolder } from '../testing/cli-helpers.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const folder = createTempFolder()
 
 /** Limits small enough that chunks end in the middle of a history. */
 const tinyLimits = { maxChars: 60, chunkBytes: 7 }

@@ -22,12 +22,10 @@ export interface ScenarioInput {
   readonly shared?: RunFingerprint
 }
 
-const ids = scenarioIds
-
 /** Loads a scenario by id, file name or link. Throws `UsageError`, `ScenarioError` or `LinkError`. */
 export async function openScenarioInput(name: string, variant?: string): Promise<ScenarioInput> {
   if (/#|%23/.test(name) && !existsSync(name)) return openLinkInput(name, variant)
-  const isPreset = ids.some((id) => id.toLowerCase() === name.toLowerCase())
+  const isPreset = scenarioIds.some((id) => id.toLowerCase() === name.toLowerCase())
   const origin = isPreset ? await loadScenario(name) : parseScenario(readScenarioFile(name))
   return {
     origin,
@@ -41,7 +39,7 @@ export async function openScenarioInput(name: string, variant?: string): Promise
 
 async function openLinkInput(text: string, variant?: string): Promise<ScenarioInput> {
   if (variant !== undefined) throw new UsageError('--variant: a link names its variant itself')
-  const run = await openShareLink(text, { ids, loadScenario, loadProtocolFor })
+  const run = await openShareLink(text, { ids: scenarioIds, loadScenario, loadProtocolFor })
   return { ...run, protocol: await loadProtocolFor(run.scenario) }
 }
 
@@ -58,7 +56,7 @@ function resolveVariantId(origin: Scenario, input: string): string {
 function readScenarioFile(name: string): unknown {
   if (existsSync(name)) return readJsonFile(name, 'a scenario', inputLimits.workFileBytes)
   const closest = findNearestScenarioId(name)
-  const hint = closest === undefined ? `There are the scenarios ${ids.join(', ')}` : `Did you mean ${closest}?`
+  const hint = closest === undefined ? `There are the scenarios ${scenarioIds.join(', ')}` : `Did you mean ${closest}?`
   throw new UsageError(`'${name}' is no scenario, file or link. ${hint}`)
 }
 

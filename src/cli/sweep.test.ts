@@ -1,11 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, test, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { simCommand } from './sim-command.ts'
+import { createTempFolder } from '../testing/cli-helpers.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const folder = createTempFolder()
 
 async function runSim(...args: readonly string[]): Promise<{ readonly status: number; readonly text: string }> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)

@@ -1,22 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { Protocol } from '../core/engine/protocol.ts'
 import { msToMicros } from '../core/engine/protocol.ts'
 import type { Intervention } from '../core/engine/interventions.ts'
-import type { Scenario } from '../core/engine/scenario.ts'
-import { counterProtocol, counterScenario } from '../core/engine/testing/counter-protocol.ts'
-import type { World } from '../core/engine/world.ts'
 import { Run } from './run.ts'
+import { crash, createRun, finalWorld, restart } from './testing/counter-run.ts'
 
-const createRun = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
-  Run.create(counterScenario(change), protocol)
-
-function finalWorld({ plan, timeline }: Run): World {
-  timeline.advanceTo(plan.endsAt)
-  return timeline.worldAt(timeline.frontier)
-}
-
-const crash: Intervention = { atMs: 300, do: 'crash', node: 'n1' }
-const restart: Intervention = { atMs: 600, do: 'restart', node: 'n1' }
 const scriptSummary = (run: Run): readonly string[] => run.plan.script.map(({ atMs, do: name }) => `${atMs} ${name}`)
 
 describe('Run.intervene', () => {

@@ -112,7 +112,7 @@ export class Run {
   }
 
   private buildInputAt(moment: Moment): CheckInput {
-    const { timeline, plan, inputAtTime: inputAt } = this
+    const { timeline, plan, inputAt } = this
     const input = buildCheckInput(plan, timeline.worldAt(moment), (reducer) => timeline.reducerStateAt(reducer, moment))
     const endsAt = this.earlierEnds.find((end) => end >= moment.at) ?? plan.endsAt
     const lastEnd = this.earlierEnds.findLast((end) => end < moment.at)
@@ -126,10 +126,10 @@ export class Run {
   }
 
   private inputAtEnd(end: Micros): CheckInput {
-    const input = this.inputsAtEnds.get(end) ?? this.inputAtTime(end)
+    const input = this.inputsAtEnds.get(end) ?? this.inputAt(end)
     this.inputsAtEnds.set(end, input)
     return input
   }
 
-  private readonly inputAtTime = (at: Micros): CheckInput => this.buildInputAt(this.timeline.momentAt(at))
+  private readonly inputAt = (at: Micros): CheckInput => this.buildInputAt(this.timeline.momentAt(at))
 }

@@ -1,17 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { Protocol } from '../core/engine/protocol.ts'
 import { msToMicros } from '../core/engine/protocol.ts'
-import type { Intervention } from '../core/engine/interventions.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { counterProtocol, counterScenario } from '../core/engine/testing/counter-protocol.ts'
-import { Run } from './run.ts'
 import { runToEnd, metricsAt, getVariantCost, assertKnownCheckIds, verdictsAt } from './verdicts.ts'
-
-const createRun = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
-  Run.create(counterScenario(change), protocol)
-
-const crash: Intervention = { atMs: 300, do: 'crash', node: 'n1' }
-const restart: Intervention = { atMs: 600, do: 'restart', node: 'n1' }
+import { crash, createRun, restart } from './testing/counter-run.ts'
 
 describe('verdicts and metrics', () => {
   it('are the same for a recorded run and a headless run', () => {

@@ -5,13 +5,7 @@ import type { LecturePart } from './lecture.ts'
 import { isSameRun } from '../../core/engine/user-edits.ts'
 import { locateAllStops } from '../player/sync.ts'
 import type { RunEntry } from '../player/run-list.ts'
-import {
-  answerStop,
-  setPlayhead,
-  showStop as pauseAtStop,
-  simulateToTime,
-  type PlayerSession,
-} from '../player/session.ts'
+import { answerStop, setPlayhead, showStop, simulateToTime, type PlayerSession } from '../player/session.ts'
 import type { Run } from '../run.ts'
 
 /** One clicker step of a lecture part. */
@@ -160,6 +154,6 @@ export function goToSlide(session: PlayerSession, slide: Slide, authoredIndex: n
   if (!('stopIndex' in slide)) return setPlayhead(reset, simulateToTime(timeline, 0))
   // Show the previous stop first, so that this stop can reveal the outcome of its question.
   const last = stops[until - 1]
-  const atStop = pauseAtStop(last ? pauseAtStop(reset, last) : reset, target)
+  const atStop = showStop(last ? showStop(reset, last) : reset, target)
   return slide.kind === 'answer' ? answerStop(atStop, session.answers.get(getStopKey(target.stop)) ?? 'skip') : atStop
 }

@@ -1,16 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../core/engine/scenario.ts'
 import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
 import { findDivergence, countSharedSteps } from './divergence.ts'
-import { createPlayer, type Player } from './player.ts'
+import type { Player } from './player.ts'
+import { createTestPlayer, playFor } from './testing/test-player.ts'
 
-/** Creates a real-time player. Heartbeats are at 50, 100, … ms, and a client adds at 5, 105, … ms. */
-const createTestPlayer = (change: Partial<Scenario> = {}): Player =>
-  createPlayer({ run: Run.create(counterScenario({ pace: 1000, ...change }), counterProtocol), at: 0 })
-const playFor = (player: Player, seconds: number) => {
-  for (let frame = 0; frame < seconds * 50; frame++) player.tick(20)
-}
 /** Creates a player with run A played to its end, and shows fork B at 300 ms, where n1 crashes. */
 function createForkedPlayer(): Player {
   const player = createTestPlayer()

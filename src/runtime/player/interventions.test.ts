@@ -1,29 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ScenarioError } from '../../core/engine/errors.ts'
-import type { Scenario } from '../../core/engine/scenario.ts'
-import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
-import type { World } from '../../core/engine/world.ts'
+import { counterProtocol } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
-import { createPlayer, type Player } from './player.ts'
+import type { Player } from './player.ts'
+import { createRun, createTestPlayer, playheadMs, letters, playFor } from './testing/test-player.ts'
+import { finalWorld } from '../testing/counter-run.ts'
 
-/** Creates a real-time run. Heartbeats are at 50, 100, … ms, and a client adds at 5, 105, … ms. */
-const createRun = (change: Partial<Scenario> = {}): Run =>
-  Run.create(counterScenario({ pace: 1000, ...change }), counterProtocol)
-const createTestPlayer = (change: Partial<Scenario> = {}): Player => createPlayer({ run: createRun(change), at: 0 })
-
-function finalWorld({ plan, timeline }: Run): World {
-  timeline.advanceTo(plan.endsAt)
-  return timeline.worldAt(timeline.frontier)
-}
-
-const ms = (at: number) => at / 1000
-const playheadMs = (player: Player) => ms(player.getState().at)
-const letters = (player: Player) => player.getState().runs.map(({ id }) => id)
 const shownLetter = (player: Player) => letters(player)[player.getState().shown]
-const playFor = (player: Player, seconds: number) => {
-  for (let frame = 0; frame < seconds * 50; frame++) player.tick(20)
-}
 
 describe('interventions', () => {
   test('an intervention at the frontier continues the same run', () => {

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Stop } from '../../core/engine/scenario.ts'
-import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
-import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
+import { createRun } from './testing/test-player.ts'
 
 const lessonStops: readonly Stop[] = [
   { when: 100, say: 'So it begins.' },
@@ -11,8 +10,7 @@ const lessonStops: readonly Stop[] = [
   { when: 400, say: 'And then.' },
 ]
 
-const createTestPlayer = (stops = lessonStops): Player =>
-  createPlayer({ run: Run.create(counterScenario({ pace: 1000, stops }), counterProtocol), at: 0 })
+const createTestPlayer = (stops = lessonStops): Player => createPlayer({ run: createRun({ stops }), at: 0 })
 
 /** Plays to the end and returns the text of each stop that paused playback. */
 function collectStopTexts(player: Player): readonly string[] {

@@ -4,18 +4,7 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
-
-/** Creates a real-time run. Heartbeats are at 50, 100, … ms, and a client adds at 5, 105, … ms. */
-const createRun = (change: Partial<Scenario> = {}): Run =>
-  Run.create(counterScenario({ pace: 1000, ...change }), counterProtocol)
-const createTestPlayer = (change: Partial<Scenario> = {}): Player => createPlayer({ run: createRun(change), at: 0 })
-
-const ms = (at: number) => at / 1000
-const playheadMs = (player: Player) => ms(player.getState().at)
-const letters = (player: Player) => player.getState().runs.map(({ id }) => id)
-const playFor = (player: Player, seconds: number) => {
-  for (let frame = 0; frame < seconds * 50; frame++) player.tick(20)
-}
+import { createRun, createTestPlayer, ms, playheadMs, letters, playFor } from './testing/test-player.ts'
 
 describe('playback', () => {
   test('advances only between play and pause', () => {

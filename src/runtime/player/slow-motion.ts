@@ -93,4 +93,4 @@ export function getMessageSlowIntervals(timeline: Timeline): readonly SlowInterv
 
 /** Returns true if a message arrives within 1 ms of a caption cue. Cue times are whole milliseconds. */
 const arrivesAtCue = ({ arrivesAt }: TraceEventOf<'send'>, plan: Plan): boolean =>
-  isAuthoredRun(plan) && (plan.scenario.beats ?? []).some(({ atMs }) => Math.abs(msToMicros(atMs) - arrivesAt) < 1000)
+  (plan.scenario.beats ?? []).some(({ atMs }) => Math.abs(msToMicros(atMs) - arrivesAt) < 1000)

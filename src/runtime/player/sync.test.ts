@@ -1,22 +1,19 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
 import type { RunEntry } from './run-list.ts'
 import { jumpToStop, locateAllStops, applyPlayerPosition, getPlayerPosition } from './sync.ts'
 import { createPlayer, type Player } from './player.ts'
+import { createRun } from './testing/test-player.ts'
 
 const stops = [
   { when: 200, say: 'Two.', ask: 'Which?', options: [{ say: 'this', right: true }, { say: 'that' }] },
   { when: 300, say: 'Three.' },
   { when: 100, say: 'One.', ask: 'Well?', options: [{ say: 'yes' }, { say: 'no', right: true }] },
 ]
-const run = Run.create(counterScenario({ pace: 1000, stops }), counterProtocol)
+const run = createRun({ stops })
 /** A second run without stops, in which one node is down from the start. Stands in for another variant. */
-const other = Run.create(
-  counterScenario({ pace: 1000, script: [{ atMs: 0, do: 'crash', node: 'n2' }] }),
-  counterProtocol,
-)
+const other = createRun({ script: [{ atMs: 0, do: 'crash', node: 'n2' }] })
 const createEntry = (id: string, entryRun: Run): RunEntry => ({
   id,
   run: entryRun,

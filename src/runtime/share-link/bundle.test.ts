@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { wrapLinkBody, unwrapLinkBody } from './envelope.ts'
-import { LinkError } from './error.ts'
 import { decodeLecture } from './lecture-link.ts'
 import { decodeRunLink } from './run-link.ts'
 import { encodeBundle } from './bundle.ts'
 import corpus from './parcels.json' with { type: 'json' }
 import { openShareLink } from './share-run.ts'
+import { getLinkErrorMessage } from './testing/link-error.ts'
 
 const loader = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const { runs, lectures } = corpus
@@ -30,11 +30,7 @@ function errorMessage(decode: (link: string) => unknown, link: string): string {
   // Measure CPU time, not wall time, because the machine may be busy.
   const before = process.cpuUsage()
   try {
-    decode(link)
-    return 'none'
-  } catch (error) {
-    if (error instanceof LinkError) return error.message
-    throw error
+    return getLinkErrorMessage(() => decode(link))
   } finally {
     expect(process.cpuUsage(before).user).toBeLessThan(1_000_000)
   }

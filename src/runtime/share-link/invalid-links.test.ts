@@ -1,13 +1,12 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { RangeEncoder } from './range-coder.ts'
 import { wrapLinkBody } from './envelope.ts'
-import { LinkError } from './error.ts'
 import { FieldCoder } from './field-coder.ts'
 import { deflateJson } from './deflate-json.ts'
 import { decodeRunLink, encodeLinkFormatA } from './run-link.ts'
-import { getPrimedModel } from './primer.ts'
 import { scenario } from './testing/sample-scenario.ts'
+import { encodeLinkWith } from './bundle.ts'
+import { getLinkErrorMessage } from './testing/link-error.ts'
 
 /** The number of fuzzing iterations. Set `RUNS` for a longer search. */
 const RUNS = Number(process.env['RUNS'] ?? 300)
@@ -36,16 +35,7 @@ const link = encodeLinkFormatA({
 
 const scenarioLink = encodeLinkFormatA({ base: { scenario }, edits: {}, protocolVersion: 1, checksum: 'K7QX' })
 
-/** Returns the `LinkError` message for a link, or 'none'. Any other error propagates and fails the test. */
-function errorMessage(text: string): string {
-  try {
-    decodeRunLink(text)
-    return 'none'
-  } catch (error) {
-    if (error instanceof LinkError) return error.message
-    throw error
-  }
-}
+const errorMessage = (text: string): string => getLinkErrorMessage(() => decodeRunLink(text))
 
 describe('damaged links get a specific error', () => {
   test('a link truncated at any position', () => {
@@ -107,12 +97,7 @@ describe('malicious links fail only with LinkError, within a second', () => {
     expect(process.cpuUsage(before).user).toBeLessThan(1_000_000)
     return message
   }
-  const craftLink = (write: (fields: FieldCoder) => void): string => {
-    const { odds, words } = getPrimedModel()
-    const encoder = new RangeEncoder(odds)
-    write(new FieldCoder(encoder, words))
-    return wrapLinkBody('A', encoder.finish())
-  }
+  const craftLink = (write: (fields: FieldCoder) => void): string => encodeLinkWith('A', write)
 
   const absent = (fields: FieldCoder, ...names: readonly string[]) => {
     for (const name of names) fields.flag(`${name}?`, false)

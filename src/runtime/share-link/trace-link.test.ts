@@ -4,10 +4,10 @@ import corpus from './traces.json' with { type: 'json' }
 import { RangeEncoder } from './range-coder.ts'
 import { codeDeflatedJson } from './document.ts'
 import { wrapLinkBody } from './envelope.ts'
-import { LinkError } from './error.ts'
 import { FieldCoder } from './field-coder.ts'
 import { decodeRunLink, encodeLinkFormatA } from './run-link.ts'
 import { decodeTraceLink, encodeTraceLink } from './trace-link.ts'
+import { getLinkErrorMessage } from './testing/link-error.ts'
 
 /** Published trace links. Add entries to the corpus, but never change or remove them. */
 test.each(corpus)('decodes the format B corpus link: $name', (entry) => {
@@ -38,15 +38,6 @@ test('a trace of 1000 events on five hosts fits in 13,000 characters', () => {
 })
 
 describe('throws a descriptive LinkError for', () => {
-  const errorMessage = (action: () => unknown) => {
-    try {
-      action()
-      return 'none'
-    } catch (error) {
-      if (error instanceof LinkError) return error.message
-      throw error
-    }
-  }
   const run = encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'K7QX' })
   test.each([
     ['a truncated link', () => decodeTraceLink(link.slice(0, -9)), /^The link is cut short: /],
@@ -75,15 +66,15 @@ describe('throws a descriptive LinkError for', () => {
       /^The link holds a trace of 3000 hosts and 3000 events: no page can show so many\. Share a part/,
     ],
   ])('%s', (_, action, expected) => {
-    expect(errorMessage(action)).not.toBe('none')
-    expect(errorMessage(action)).toMatch(expected)
+    expect(getLinkErrorMessage(action)).not.toBe('none')
+    expect(getLinkErrorMessage(action)).toMatch(expected)
   })
 
   test('arbitrary corruption', () => {
     fc.assert(
       fc.property(fc.nat(link.length), fc.string(), (index, inserted) => {
         expect(
-          errorMessage(() => decodeTraceLink(`${link.slice(0, index)}${inserted}${link.slice(index + 3)}`)),
+          getLinkErrorMessage(() => decodeTraceLink(`${link.slice(0, index)}${inserted}${link.slice(index + 3)}`)),
         ).toMatch(/\w/)
       }),
     )

@@ -1,0 +1,17 @@
+import type { Intervention } from '../../core/engine/interventions.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import type { Scenario } from '../../core/engine/scenario.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
+import type { World } from '../../core/engine/world.ts'
+import { Run } from '../run.ts'
+
+export const createRun = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
+  Run.create(counterScenario(change), protocol)
+
+export function finalWorld({ plan, timeline }: Run): World {
+  timeline.advanceTo(plan.endsAt)
+  return timeline.worldAt(timeline.frontier)
+}
+
+export const crash: Intervention = { atMs: 300, do: 'crash', node: 'n1' }
+export const restart: Intervention = { atMs: 600, do: 'restart', node: 'n1' }
