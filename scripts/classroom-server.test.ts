@@ -78,7 +78,7 @@ function join(code: string) {
 async function openRoomWithVote() {
   const room = openRoom()
   const ana = join(room.code)
-  await until(() => expect(ana.state.status).toBe('in'))
+  await until(() => expect(ana.state.status).toBe('joined'))
   ana.send({ type: 'choose', choice: 1 })
   await until(() => expect(room.counts()).toEqual([0, 1, 0, 0]))
   return { room, ana }
@@ -117,7 +117,7 @@ test('a phone cannot impersonate the lecturer, read votes or vote as another pho
   dying?.stream.destroy()
   // Any forged message that got through arrives before Ben's vote.
   const ben = join(room.code)
-  await until(() => expect(ben.state.status).toBe('in'))
+  await until(() => expect(ben.state.status).toBe('joined'))
   ben.send({ type: 'choose', choice: 0 })
   await until(() => expect(room.counts()).toEqual([1, 1, 0, 0]))
   expect(new Set(received.map(({ topic, text }) => `${topic} ${text}`)).size).toBe(1)
@@ -135,7 +135,7 @@ test('a flooding phone is blocked, and other votes are still counted', async () 
   await until(() => expect(isMosquitto ? room.state.flood !== null : !eve.connected).toBe(true))
   ana.send({ type: 'choose', choice: 2 })
   const late = join(room.code)
-  await until(() => expect(late.state.status).toBe('in'))
+  await until(() => expect(late.state.status).toBe('joined'))
   late.send({ type: 'choose', choice: 3 })
   await until(() => expect(room.counts()).toEqual([0, 0, 1, 1]))
 })
@@ -146,11 +146,11 @@ test('rejects a second lecturer with the same code, and empties a closed room', 
   const second = openRoom(collidingSecrets[1])
   await until(() => expect(second.state.status).toBe('taken'))
   const ana = join(first.code)
-  await until(() => expect(ana.state.status).toBe('in'))
+  await until(() => expect(ana.state.status).toBe('joined'))
   first.close()
   await until(() => expect(ana.state.status).toBe('over'))
   const late = join(first.code)
-  await until(() => expect(late.state.status).toBe('nobody'))
+  await until(() => expect(late.state.status).toBe('noLecturer'))
 })
 
 test.skipIf(isMosquitto)('removes a phone that disconnects without a will message', async () => {
@@ -190,14 +190,14 @@ test(
           phones.filter(({ state }, i) => room.state.inbox.votes.get(7)?.get(state.id) !== choiceAt(i)).length,
         ).toBe(0),
       )
-    await until(() => expect(phones.filter(({ state }) => state.status === 'in').length).toBe(PHONES))
+    await until(() => expect(phones.filter(({ state }) => state.status === 'joined').length).toBe(PHONES))
     phones.forEach((phone, i) => phone.send({ type: 'choose', choice: i % 4 }))
     await expectAll((i) => i % 4)
 
     phones.forEach((phone, i) => phone.send({ type: 'choose', choice: (i + 1) % 4 }))
     await kill()
     phones.forEach((phone, i) =>
-      phone.send({ type: 'handIn', submission: { exercise: 8, link: `#C${'x'.repeat(300)}${i}` } }),
+      phone.send({ type: 'submit', submission: { exercise: 8, link: `#C${'x'.repeat(300)}${i}` } }),
     )
     await start()
     await expectAll((i) => (i + 1) % 4)

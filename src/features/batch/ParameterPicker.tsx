@@ -55,7 +55,7 @@ interface AxisPickerProps {
 }
 
 const groupOf = ({ target: { kind } }: SweepParameter) =>
-  kind === 'knob' ? 'knobsGroup' : kind === 'line' ? 'scriptGroup' : 'networkGroup'
+  kind === 'knob' ? 'knobsGroup' : kind === 'intervention' ? 'scriptGroup' : 'networkGroup'
 
 function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps) {
   const id = useId()

@@ -51,7 +51,7 @@ test.each<[string, Scenario, boolean]>([
   const grade = await gradeLink(submission, { goal: goal.reached, authored }, registry, async (...replayArgs) =>
     replaySolution(...replayArgs, protocol),
   )
-  expect(grade).toMatchObject({ kind: 'judged', changeCount: { faults: 1 } })
+  expect(grade).toMatchObject({ kind: 'graded', changeCount: { faults: 1 } })
 })
 
 test('returns no link if the run is too long even without stops', () => {

@@ -59,9 +59,9 @@ test('grades a submission only if its program is unchanged', async () => {
   const grade = (run: Scenario) =>
     gradeLink(createLink(run), exercise, registry, async (solution, spec) => replaySolution(solution, spec, protocol))
   const edited = { ...scenario, script: [] }
-  expect(await grade(edited)).toMatchObject({ kind: 'judged' })
+  expect(await grade(edited)).toMatchObject({ kind: 'graded' })
   expect(await grade({ ...edited, ...toProgramFields('') })).toMatchObject({
-    kind: 'strange',
+    kind: 'lockedFieldsChanged',
     changedFields: ['program'],
   })
 })

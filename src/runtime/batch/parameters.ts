@@ -18,7 +18,7 @@ type RangePart = 'whole' | 'width'
 type ParameterTarget =
   | { readonly kind: 'knob'; readonly knob: Knob; readonly part: RangePart; readonly isSetInScript: boolean }
   | { readonly kind: 'delay'; readonly part: RangePart }
-  | { readonly kind: 'line'; readonly movable: MovableIntervention }
+  | { readonly kind: 'intervention'; readonly movable: MovableIntervention }
   | { readonly kind: 'delays' | 'loss' | 'servers' }
 
 export interface SweepParameter {
@@ -244,7 +244,7 @@ function timingParameter(movable: MovableIntervention, { endMs }: Scenario): Swe
   }
   return {
     id: `script.${index}`,
-    target: { kind: 'line', movable },
+    target: { kind: 'intervention', movable },
     conflictKey: 'script',
     current: intervention.atMs,
     domain: {

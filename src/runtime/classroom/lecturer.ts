@@ -18,10 +18,10 @@ export interface LecturerState {
   readonly secret: SecretKey
   readonly code: string
   /**
-   * The connection status. `away`: not connected. `opening`: no broadcast has been echoed yet. `taken`: another
+   * The connection status. `offline`: not connected. `opening`: no broadcast has been echoed yet. `taken`: another
    * lecturer had the room code first. `moved`: another tab took over.
    */
-  readonly status: 'away' | 'opening' | 'open' | 'taken' | 'moved' | 'over'
+  readonly status: 'offline' | 'opening' | 'open' | 'taken' | 'moved' | 'over'
   /** True once the room has been open. Students have then seen the room code, so it is never given up. */
   readonly isOwn: boolean
   readonly content: BroadcastContent
@@ -54,15 +54,15 @@ export interface MqttMessage {
 export type LecturerEvent =
   /** The `up` event means connected and subscribed to the broadcast topic and to all phones' topics. */
   | { readonly type: 'up' | 'down' | 'tick' | 'close' }
-  | { readonly type: 'show'; readonly content: BroadcastContent }
+  | { readonly type: 'setContent'; readonly content: BroadcastContent }
   /** Discards the responses to a question or exercise, and makes the connected phones resend theirs. */
   | { readonly type: 'recount'; readonly id: number }
-  | { readonly type: 'heard'; readonly messages: readonly MqttMessage[] }
+  | { readonly type: 'received'; readonly messages: readonly MqttMessage[] }
 
 export type LecturerEffect =
   /** Publishes a retained message on the broadcast topic. */
-  | { readonly do: 'say'; readonly text: string }
-  | { readonly do: 'listen'; readonly phones: readonly string[] | 'all' }
+  | { readonly do: 'publish'; readonly text: string }
+  | { readonly do: 'subscribe'; readonly phones: readonly string[] | 'all' }
   /** Reconnects because broadcasts are not echoed: the connection is dead, or the broker rejects them. */
   | { readonly do: 'reconnect' }
 
@@ -83,7 +83,7 @@ export const createLecturerState = (
 ): LecturerState => ({
   secret,
   code: roomCodeFromSecret(secret),
-  status: 'away',
+  status: 'offline',
   isOwn: false,
   content: {},
   inbox: emptyInbox,
@@ -113,10 +113,10 @@ export function reduceLecturer(before: LecturerState, event: LecturerEvent, nowM
     return [applyEvent(next, { type: 'down' }, nowMs), [{ do: 'reconnect' }]]
   }
   const subscriptions: readonly LecturerEffect[] =
-    next.flood?.senders === before.flood?.senders ? [] : [{ do: 'listen', phones: getSubscribedPhones(next) }]
+    next.flood?.senders === before.flood?.senders ? [] : [{ do: 'subscribe', phones: getSubscribedPhones(next) }]
   if (next.nextBroadcastAtMs > nowMs) return [next, subscriptions]
   const [after, text] = publishBroadcast(next, nowMs)
-  return [after, [...subscriptions, { do: 'say', text }]]
+  return [after, [...subscriptions, { do: 'publish', text }]]
 }
 
 function applyEvent(state: LecturerState, event: LecturerEvent, nowMs: number): LecturerState {
@@ -132,8 +132,8 @@ function applyEvent(state: LecturerState, event: LecturerEvent, nowMs: number): 
       }
     }
     case 'down':
-      return { ...state, status: 'away', unechoedSinceMs: Infinity, flood: null }
-    case 'show': {
+      return { ...state, status: 'offline', unechoedSinceMs: Infinity, flood: null }
+    case 'setContent': {
       const { content } = event
       if (JSON.stringify(content) === JSON.stringify(state.content)) return state
       const inbox = content.exercise ? withExercise(state.inbox, content.exercise.id) : state.inbox
@@ -144,7 +144,7 @@ function applyEvent(state: LecturerState, event: LecturerEvent, nowMs: number): 
         { ...state, inbox: clearResponses(state.inbox, event.id), since: null },
         BROADCAST_GAP_MS.content,
       )
-    case 'heard':
+    case 'received':
       return handleMessages(state, event.messages, nowMs)
     default:
       return recoverFromFlood(state, nowMs)
@@ -193,7 +193,7 @@ function close(state: LecturerState, nowMs: number): Step {
   })
   const texts = isConnected(state) && state.turn > 0 ? [last, ''] : []
   const inbox = { ...state.inbox, connected: new Set<string>() }
-  return [{ ...state, status: 'over', turn, inbox }, texts.map((text) => ({ do: 'say', text }))]
+  return [{ ...state, status: 'over', turn, inbox }, texts.map((text) => ({ do: 'publish', text }))]
 }
 
 function handleMessages(before: LecturerState, messages: readonly MqttMessage[], nowMs: number): LecturerState {

@@ -36,9 +36,9 @@ const question = { id: 7, link, options: 4 }
 const broadcastAt = (turn: number, more: Partial<Broadcast> = {}, signer: string = secret) =>
   encodeBroadcast(signer, { v: 1, turn, since: 1, ...more })
 const receive = (phone: PhoneState, ...texts: readonly string[]) =>
-  texts.reduce((before, text) => reducePhone(before, { type: 'heard', text })[0], phone)
+  texts.reduce((before, text) => reducePhone(before, { type: 'received', text })[0], phone)
 const broadcastEvent = (text: string): LecturerEvent => ({
-  type: 'heard',
+  type: 'received',
   messages: [{ topic: broadcastTopic(code), text, isRetained: false }],
 })
 
@@ -54,7 +54,7 @@ class Room {
 
   constructor(count: number, content: BroadcastContent = { question }) {
     this.phones = Array.from({ length: count }, (_, i) => createPhoneState(deriveMqttClientId(code, `${i}`), code))
-    this.dispatch({ type: 'show', content })
+    this.dispatch({ type: 'setContent', content })
     this.settle()
   }
 
@@ -62,8 +62,8 @@ class Room {
     const [next, effects] = reduceLecturer(this.lecturer, event, this.nowMs)
     this.lecturer = next
     for (const effect of effects) {
-      if (effect.do === 'say') this.publish(effect.text)
-      if (effect.do === 'listen') this.subscriptions = effect.phones
+      if (effect.do === 'publish') this.publish(effect.text)
+      if (effect.do === 'subscribe') this.subscriptions = effect.phones
     }
   }
 
@@ -73,22 +73,23 @@ class Room {
     for (const text of this.queue) {
       this.retained = text
       this.history.push(text)
-      if (this.lecturer.status !== 'away') this.dispatch(broadcastEvent(text))
+      if (this.lecturer.status !== 'offline') this.dispatch(broadcastEvent(text))
       for (const [i, { status }] of this.phones.entries()) {
-        if (!isOffline(status)) this.dispatchToPhone(i, { type: 'heard', text })
+        if (!isOffline(status)) this.dispatchToPhone(i, { type: 'received', text })
       }
     }
     this.queue = []
   }
 
   sendFrom(phone: string, ...texts: readonly string[]): void {
-    if (this.lecturer.status === 'away' || (this.subscriptions !== 'all' && !this.subscriptions.includes(phone))) return
+    if (this.lecturer.status === 'offline' || (this.subscriptions !== 'all' && !this.subscriptions.includes(phone)))
+      return
     const messages = texts.map((text): MqttMessage => ({
       topic: voteTopic(code, phone),
       text,
       isRetained: false,
     }))
-    this.dispatch({ type: 'heard', messages })
+    this.dispatch({ type: 'received', messages })
   }
 
   dispatchToPhone(i: number, event: PhoneEvent): void {
@@ -99,11 +100,11 @@ class Room {
 
   /** Reconnects all clients and advances the clock. */
   settle(ms = 2000): void {
-    if (this.lecturer.status === 'away') this.dispatch({ type: 'up' })
+    if (this.lecturer.status === 'offline') this.dispatch({ type: 'up' })
     for (const [i, { status }] of this.phones.entries()) {
       if (!isOffline(status)) continue
       this.dispatchToPhone(i, { type: 'up' })
-      if (this.retained !== '') this.dispatchToPhone(i, { type: 'heard', text: this.retained })
+      if (this.retained !== '') this.dispatchToPhone(i, { type: 'received', text: this.retained })
     }
     this.nowMs += ms
     this.dispatch({ type: 'tick' })
@@ -142,7 +143,7 @@ describe('room code', () => {
         createPhoneState('P', roomCodeFromSecret(collidingSecret), JSON.stringify(session)),
         broadcastAt(1, {}, collidingSecret),
       ).status,
-    ).toBe('in')
+    ).toBe('joined')
   })
 
   test('is given up on a collision before the first broadcast, but never afterwards', () => {
@@ -252,7 +253,7 @@ describe('voting', () => {
         const counts = [0, 1, 2, 3].map((option) => [...chosen.values()].filter((choice) => choice === option).length)
         expect(room.counts()).toEqual(counts)
         expect(room.phones.map(getCurrentChoice)).toEqual([0, 1, 2].map((i) => chosen.get(i)))
-        expect(room.phones.map(({ status }) => status)).toEqual(['in', 'in', 'in'])
+        expect(room.phones.map(({ status }) => status)).toEqual(['joined', 'joined', 'joined'])
       }),
       { numRuns: Number(process.env['RUNS'] ?? 25) },
     )
@@ -263,7 +264,7 @@ describe('voting', () => {
     const [ana, ben] = room.phones.map(({ id }) => id) as [string, string]
     room.dispatchToPhone(0, { type: 'choose', choice: 1 })
     room.sendFrom(ana, '')
-    room.dispatch({ type: 'show', content: { question: { ...question, votes: room.counts() } } })
+    room.dispatch({ type: 'setContent', content: { question: { ...question, votes: room.counts() } } })
     room.sendFrom(ben, '{"question":7,"choice":2}')
     expect([room.counts(), countParticipants(room.lecturer.inbox, question.id)]).toEqual([[0, 1, 0, 0], 2])
   })
@@ -273,7 +274,7 @@ describe('voting', () => {
     room.dispatchToPhone(0, { type: 'choose', choice: 1 })
     room.dispatchToPhone(1, { type: 'down' })
     room.dispatchToPhone(1, { type: 'choose', choice: 1 })
-    room.dispatch({ type: 'show', content: { question: { ...question, votes: room.counts() } } })
+    room.dispatch({ type: 'setContent', content: { question: { ...question, votes: room.counts() } } })
     room.settle()
     expect(room.phones.map(isVoteCounted)).toEqual([true, false])
   })
@@ -320,9 +321,9 @@ test('a submission is resent until it has a receipt, and a phone’s last one co
     { exercise: 3, link: '#Cfirst' },
     { exercise: 3, link: '#Clast' },
   ]
-  room.dispatchToPhone(0, { type: 'handIn', submission: first })
+  room.dispatchToPhone(0, { type: 'submit', submission: first })
   room.dispatch({ type: 'down' })
-  room.dispatchToPhone(0, { type: 'handIn', submission: last })
+  room.dispatchToPhone(0, { type: 'submit', submission: last })
   expect(isSubmissionReceived(room.phones[0] as PhoneState, last)).toBe(false)
   room.settle()
   expect([...(room.lecturer.inbox.submissions.get(3)?.values() ?? [])]).toMatchObject([{ link: last.link }])

@@ -33,21 +33,21 @@ export interface PhoneState {
   readonly id: string
   readonly session: SavedSession
   /**
-   * The connection status. `connecting`, `unreachable`: no broker. `looking`: awaiting the retained broadcast.
-   * `nobody`: no lecturer was ever seen. `away`: the lecturer has disconnected.
+   * The connection status. `connecting`, `unreachable`: no broker. `waiting`: awaiting the retained broadcast.
+   * `noLecturer`: no lecturer was ever seen. `lecturerOffline`: the lecturer has disconnected.
    */
-  readonly status: 'connecting' | 'unreachable' | 'looking' | 'nobody' | 'in' | 'away' | 'over'
+  readonly status: 'connecting' | 'unreachable' | 'waiting' | 'noLecturer' | 'joined' | 'lecturerOffline' | 'over'
   readonly broadcast: Broadcast | null
   /** The number of messages rejected as malformed, forged or stale. */
   readonly dropped: number
 }
 
 export type PhoneEvent =
-  /** `up`: connected and subscribed. `waited`: the wait for a retained broadcast has timed out. */
-  | { readonly type: 'up' | 'down' | 'waited' }
-  | { readonly type: 'heard'; readonly text: string }
+  /** `up`: connected and subscribed. `timeout`: the wait for a retained broadcast has timed out. */
+  | { readonly type: 'up' | 'down' | 'timeout' }
+  | { readonly type: 'received'; readonly text: string }
   | { readonly type: 'choose'; readonly choice: number }
-  | { readonly type: 'handIn'; readonly submission: SubmissionMessage }
+  | { readonly type: 'submit'; readonly submission: SubmissionMessage }
 
 /** Returns a phone's initial state. `saved` is its stored JSON, ignored if it belongs to another room. */
 export function createPhoneState(id: string, code: string, saved = ''): PhoneState {
@@ -77,12 +77,12 @@ export function reducePhone(phone: PhoneState, event: PhoneEvent): Step {
   if (status === 'over') return [phone, []]
   switch (event.type) {
     case 'up':
-      return [status === 'in' ? phone : { ...phone, status: 'looking' }, []]
+      return [status === 'joined' ? phone : { ...phone, status: 'waiting' }, []]
     case 'down':
       return [{ ...phone, status: 'unreachable' }, []]
-    case 'waited':
-      return [status === 'looking' ? withoutLecturer(phone) : phone, []]
-    case 'heard':
+    case 'timeout':
+      return [status === 'waiting' ? withoutLecturer(phone) : phone, []]
+    case 'received':
       return handleBroadcast(phone, event.text)
     case 'choose': {
       const question = broadcast?.question
@@ -91,7 +91,7 @@ export function reducePhone(phone: PhoneState, event: PhoneEvent): Step {
       const votes = keepLatest([...session.votes.filter((other) => other.question !== question.id), vote])
       return [{ ...phone, session: { ...session, votes } }, [vote]]
     }
-    case 'handIn': {
+    case 'submit': {
       const { submission } = event
       const handIns = keepLatest([
         ...session.handIns.filter(({ exercise }) => exercise !== submission.exercise),
@@ -105,7 +105,7 @@ export function reducePhone(phone: PhoneState, event: PhoneEvent): Step {
 const keepLatest = <T>(items: readonly T[]): readonly T[] => items.slice(-inputLimits.shortListItems)
 const withoutLecturer = (phone: PhoneState): PhoneState => ({
   ...phone,
-  status: phone.session.turn === 0 ? 'nobody' : 'away',
+  status: phone.session.turn === 0 ? 'noLecturer' : 'lecturerOffline',
 })
 
 function handleBroadcast(before: PhoneState, text: string): Step {
@@ -116,8 +116,8 @@ function handleBroadcast(before: PhoneState, text: string): Step {
   const { code, broadcast } = decoded
   const session = { ...before.session, code, turn: broadcast.turn }
   if (broadcast.isOver) return [{ ...before, session, broadcast, status: 'over' }, []]
-  const phone: PhoneState = { ...before, session, broadcast, status: 'in' }
-  if (before.status !== 'in' || broadcast.since !== before.broadcast?.since) {
+  const phone: PhoneState = { ...before, session, broadcast, status: 'joined' }
+  if (before.status !== 'joined' || broadcast.since !== before.broadcast?.since) {
     const unreceived = session.handIns.filter((submission) => !isSubmissionReceived(phone, submission))
     return [phone, [getOpenVote(phone) ?? { isHere: true }, ...unreceived.slice(-MAX_RESENT_SUBMISSIONS)]]
   }

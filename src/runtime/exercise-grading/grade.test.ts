@@ -34,7 +34,7 @@ describe('gradeLink', () => {
     const handedIn = { name: 'Ana', why: 'S1 stood down after one write. Nobody else had it.' }
     const link = createSubmissionLink(await makeRunLink({ script: solution }), handedIn)
     expect(await grade(link)).toMatchObject({
-      kind: 'judged',
+      kind: 'graded',
       state: 'reached',
       changeCount: { faults: 1 },
       hasChecksumMismatch: false,
@@ -43,25 +43,29 @@ describe('gradeLink', () => {
   })
 
   test.each<[string, Partial<Scenario>, object]>([
-    ['has no changes', {}, { kind: 'untouched' }],
-    ['misses the goal', { script: [...origin.script, crash('n3')] }, { kind: 'judged', state: 'missed' }],
+    ['has no changes', {}, { kind: 'unchanged' }],
+    ['misses the goal', { script: [...origin.script, crash('n3')] }, { kind: 'graded', state: 'missed' }],
     [
       'has more faults than the goal allows',
       { script: [...solution, crash('n2')] },
-      { kind: 'judged', state: 'tooMuch', changeCount: { faults: 2 } },
+      { kind: 'graded', state: 'tooMuch', changeCount: { faults: 2 } },
     ],
     [
       'changes the settings',
       { script: solution, knobs: { ...origin.knobs, ack: 'majority' } },
-      { kind: 'judged', state: 'tooMuch' },
+      { kind: 'graded', state: 'tooMuch' },
     ],
-    ['changes the seed', { script: solution, seed: 5 }, { kind: 'strange', changedFields: ['seed'] }],
+    ['changes the seed', { script: solution, seed: 5 }, { kind: 'lockedFieldsChanged', changedFields: ['seed'] }],
     [
       'changes the servers and the network',
       { script: solution, nodes: 5, network: { delayMs: [1, 2] } },
-      { kind: 'strange', changedFields: ['nodes', 'network'] },
+      { kind: 'lockedFieldsChanged', changedFields: ['nodes', 'network'] },
     ],
-    ['changes the workload', { script: solution, workload: [] }, { kind: 'strange', changedFields: ['workload'] }],
+    [
+      'changes the workload',
+      { script: solution, workload: [] },
+      { kind: 'lockedFieldsChanged', changedFields: ['workload'] },
+    ],
   ])('rejects a submission that %s', async (_, changes, result) => {
     expect(await grade(await makeRunLink(changes))).toMatchObject(result)
   })
@@ -82,7 +86,7 @@ describe('gradeLink', () => {
 
   test('reports the title if the link is for a different scenario', async () => {
     const other = await loadScenario('F1')
-    expect(await grade(await makeRunLink({}, other))).toEqual({ kind: 'elsewhere', title: other.title })
+    expect(await grade(await makeRunLink({}, other))).toEqual({ kind: 'otherScenario', title: other.title })
   })
 
   test('flags a checksum mismatch', async () => {
@@ -99,6 +103,6 @@ describe('gradeLink', () => {
     ],
     ['a lecture', encodeLecture({ lecture: 1, title: '', parts: [{ scenario: 'E3' }] }), /holds a lecture/],
   ])('reports an invalid link: %s', async (_, link, problem) => {
-    expect(await grade(await link)).toEqual({ kind: 'broken', problem: expect.stringMatching(problem) })
+    expect(await grade(await link)).toEqual({ kind: 'invalid', problem: expect.stringMatching(problem) })
   })
 })

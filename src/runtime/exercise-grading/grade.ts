@@ -14,22 +14,19 @@ export interface ExerciseSpec {
   readonly authored: Scenario
 }
 
-/**
- * The grade of a submitted link. `broken`: the link is invalid. `elsewhere`: it is for another scenario. `strange`: it
- * changes locked fields. `judged`: it was replayed.
- */
+/** The grade of a submitted link. */
 export type SubmissionGrade = Partial<SubmissionDetails> &
   (
-    | { readonly kind: 'broken'; readonly problem: string }
-    | { readonly kind: 'elsewhere'; readonly title: string }
-    | { readonly kind: 'strange'; readonly changedFields: readonly LockedField[] }
+    | { readonly kind: 'invalid'; readonly problem: string }
+    | { readonly kind: 'otherScenario'; readonly title: string }
+    | { readonly kind: 'lockedFieldsChanged'; readonly changedFields: readonly LockedField[] }
     /** The student made no changes. */
-    | { readonly kind: 'untouched' }
+    | { readonly kind: 'unchanged' }
     | GradedSubmission
   )
 
 interface GradedSubmission extends AttemptResult {
-  readonly kind: 'judged'
+  readonly kind: 'graded'
   readonly solution: ExerciseSolution
   /** True if the replay differs from the student's run, which was then made with another Faultline version. */
   readonly hasChecksumMismatch: boolean
@@ -60,7 +57,7 @@ export async function gradeLink(
     return { ...opened.handedIn, ...(await gradeOpenedRun(opened, exercise, replay)) }
   } catch (error) {
     const linkError = toLinkError(error)
-    if (linkError instanceof LinkError) return { kind: 'broken', problem: linkError.message }
+    if (linkError instanceof LinkError) return { kind: 'invalid', problem: linkError.message }
     throw error
   }
 }
@@ -72,19 +69,19 @@ async function gradeOpenedRun(
 ): Promise<SubmissionGrade> {
   const { authored } = exercise
   if (scenario.id !== authored.id || scenario.protocol !== authored.protocol) {
-    return { kind: 'elsewhere', title: scenario.title }
+    return { kind: 'otherScenario', title: scenario.title }
   }
   const changedFields = findChangedLockedFields(scenario, authored)
-  if (changedFields.length > 0) return { kind: 'strange', changedFields }
+  if (changedFields.length > 0) return { kind: 'lockedFieldsChanged', changedFields }
   const { script, knobs = {}, rulesOff = [] } = scenario
   const solution = { script, knobs, rulesOff }
   const original = { script: authored.script, knobs: authored.knobs ?? {}, rulesOff: authored.rulesOff ?? [] }
-  if (isSameJsonValue(solution, original)) return { kind: 'untouched' }
+  if (isSameJsonValue(solution, original)) return { kind: 'unchanged' }
   const { checksum, ...result } = await replay(solution, exercise)
   // Checksums are comparable only if the student did not extend the run.
   const isComparable = shared !== undefined && scenario.endMs === authored.endMs
   const hasChecksumMismatch = isComparable && shared.checksum !== checksum
-  return { kind: 'judged', ...result, solution, hasChecksumMismatch }
+  return { kind: 'graded', ...result, solution, hasChecksumMismatch }
 }
 
 /** Simulates and evaluates a solution. Throws `ScenarioError` if the run exceeds the step budget. */

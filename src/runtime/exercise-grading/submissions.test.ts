@@ -3,7 +3,7 @@ import { findDuplicateSubmissions, withSubmissionGrade, addSubmissions } from '.
 
 const gradeWithCrash = (node: string) =>
   ({
-    kind: 'judged',
+    kind: 'graded',
     state: 'reached',
     changeCount: { faults: 1, kinds: ['crash'], faultsRemoved: 0, settings: 0 },
     excess: [],
@@ -34,9 +34,9 @@ test('points to the earlier row with the same solution or the same name', () => 
     { ...gradeWithCrash('n1'), name: 'Ana' },
     { ...gradeWithCrash('n2'), name: 'Ben' },
     { ...gradeWithCrash('n1'), name: 'Cem' },
-    { kind: 'untouched', name: ' ana' },
-    { kind: 'broken', problem: 'cut short' },
-    { kind: 'broken', problem: 'cut short' },
+    { kind: 'unchanged', name: ' ana' },
+    { kind: 'invalid', problem: 'cut short' },
+    { kind: 'invalid', problem: 'cut short' },
   ] as const
   const rows = grades.map((grade, index) => ({ link: `${index}`, count: 1, labels: [], grade }))
   expect(findDuplicateSubmissions(rows)).toEqual([{}, {}, { sameSolution: 1 }, { sameName: 1 }, {}, {}])

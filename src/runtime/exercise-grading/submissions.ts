@@ -37,7 +37,7 @@ export interface SubmissionDuplicates {
 export function findDuplicateSubmissions(rows: readonly SubmissionRow[]): readonly SubmissionDuplicates[] {
   const [solutions, names] = [new Map<string, number>(), new Map<string, number>()]
   return rows.map(({ grade }, index) => ({
-    sameSolution: recordFirst(solutions, grade?.kind === 'judged' ? JSON.stringify(grade.solution) : '', index + 1),
+    sameSolution: recordFirst(solutions, grade?.kind === 'graded' ? JSON.stringify(grade.solution) : '', index + 1),
     sameName: recordFirst(names, grade?.name?.toLowerCase().trim().replaceAll(/\s+/g, ' ') ?? '', index + 1),
   }))
 }

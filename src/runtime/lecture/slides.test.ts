@@ -32,7 +32,7 @@ describe('getSlides', () => {
       'lists all slides of a scenario, then the end of the fixed run',
       {},
       [],
-      'begin, question1, answer1, said2, question3, answer3, end, fixed end',
+      'begin, question1, answer1, stop2, question3, answer3, end, fixed end',
     ],
     [
       'includes the stops of the fixed run',
@@ -41,7 +41,7 @@ describe('getSlides', () => {
       'question3, answer3, end, fixed question1, fixed answer1, fixed end',
     ],
     ['omits the fix if there is none', { from: 3 }, undefined, 'question3, answer3, end'],
-    ['omits the end if the part stops earlier', { from: 2, to: 2 }, [], 'said2'],
+    ['omits the end if the part stops earlier', { from: 2, to: 2 }, [], 'stop2'],
     ['lists only the end if the part starts after the last stop', { from: 9 }, undefined, 'end'],
   ])('%s', (_, part, fixed, expected) => {
     expect(names(getSlides(located, fixed, part))).toBe(expected)
@@ -96,6 +96,6 @@ test('getSlidePosition finds every slide after goToSlide, forwards and backwards
     const slide = slides[i]
     if (slide) player.setSession(goToSlide(player.session(), slide, 0), false)
     expect(currentPosition()).toBe(i)
-    expect(player.getState().status === 'asking').toBe(slide?.kind === 'question' || slide?.kind === 'said')
+    expect(player.getState().status === 'asking').toBe(slide?.kind === 'question' || slide?.kind === 'stop')
   }
 })

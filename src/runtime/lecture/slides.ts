@@ -15,7 +15,7 @@ export type Slide = {
 } & (
   | { readonly kind: 'begin' | 'end' }
   | {
-      readonly kind: 'question' | 'answer' | 'said'
+      readonly kind: 'question' | 'answer' | 'stop'
       /** The index of the stop, in chronological order. */
       readonly stopIndex: number
     }
@@ -42,7 +42,7 @@ const getStopSlides = (stops: Stops, isFixed: boolean) =>
   stops.flatMap(({ stop }, stopIndex) => {
     const kinds =
       stop.ask === undefined
-        ? (['said'] as const)
+        ? (['stop'] as const)
         : stop.options
           ? (['question', 'answer'] as const)
           : (['question'] as const)
@@ -66,7 +66,7 @@ export function getSlidePosition(slides: readonly Slide[], stops: Stops, playbac
   const index = slides.findIndex((slide) => {
     if (slide.isFixed !== isFixed) return false
     if (!('stopIndex' in slide)) return stopIndex === undefined && (slide.kind === 'end' ? isAtEnd : moment.at === 0)
-    return slide.stopIndex === stopIndex && (slide.kind === 'said' || (slide.kind === 'answer') === isAnswered)
+    return slide.stopIndex === stopIndex && (slide.kind === 'stop' || (slide.kind === 'answer') === isAnswered)
   })
   if (index >= 0) return isPlaying ? index + 0.5 : index
   const passed = slides.findLastIndex((slide) => {

@@ -57,8 +57,8 @@ export function hostRoom(
   ]
 
   function runEffect(effect: LecturerEffect): void {
-    if (effect.do === 'say') connection.send(effect.text)
-    else if (effect.do === 'listen') connection.setSubscriptions(getTopics(effect.phones))
+    if (effect.do === 'publish') connection.send(effect.text)
+    else if (effect.do === 'subscribe') connection.setSubscriptions(getTopics(effect.phones))
     else {
       if (!state.isOwn) error = 'broadcastsDropped'
       connection.reconnect()
@@ -83,7 +83,7 @@ export function hostRoom(
   function flush(): void {
     const messages = pending
     pending = []
-    if (messages.length > 0) step({ type: 'heard', messages })
+    if (messages.length > 0) step({ type: 'received', messages })
   }
   function send(event: LecturerEvent): void {
     flush()
@@ -117,7 +117,7 @@ export function hostRoom(
   return {
     show: (getContent) => {
       flush()
-      step({ type: 'show', content: getContent(state.inbox) })
+      step({ type: 'setContent', content: getContent(state.inbox) })
     },
     recount: (itemId) => send({ type: 'recount', id: itemId }),
     close: () => send({ type: 'close' }),

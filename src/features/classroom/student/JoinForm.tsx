@@ -62,7 +62,7 @@ export function JoinForm({ phone }: { phone: PhoneState | null }) {
 
 function describeStatus({ status, session }: PhoneState): string {
   if (status === 'unreachable') return strings.unreachable()
-  return status === 'nobody' || status === 'away'
+  return status === 'noLecturer' || status === 'lecturerOffline'
     ? strings.roomNotFound({ code: shortRoomCode(session.code) })
     : strings.looking()
 }

@@ -78,7 +78,8 @@ function RoomContent({ phone }: { phone: PhoneState }) {
   const stop = useMemo(() => (link === undefined ? undefined : decodeQuestionLink(link)), [link])
   const choice = getCurrentChoice(phone)
   const isVoting = stop !== undefined && !votes
-  const problem = status === 'in' ? undefined : status === 'away' ? strings.lecturerAway() : strings.connectionLost()
+  const problem =
+    status === 'joined' ? undefined : status === 'lecturerOffline' ? strings.lecturerAway() : strings.connectionLost()
   return (
     <FocusedHeading text={stop ? translate(stop.ask ?? '') : strings.waiting()}>
       {!stop && <p className="text-18 text-muted">{strings.aboutWaiting()}</p>}

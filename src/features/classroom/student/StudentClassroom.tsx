@@ -18,7 +18,7 @@ export function StudentClassroom() {
   useEffect(startRoomSession, [])
   useFollowLecturer()
   useAutoNavigate(phone)
-  const canShowSimulator = phone && phone.status !== 'nobody' && !isInOtherTab
+  const canShowSimulator = phone && phone.status !== 'noLecturer' && !isInOtherTab
   return isInFront || !canShowSimulator ? <RoomPage /> : <RoomStatusBar phone={phone} />
 }
 
@@ -54,7 +54,7 @@ function RoomStatusBar({ phone: { session, status, broadcast } }: { phone: Phone
   return (
     <aside aria-label={name} className="room-line">
       <output className="min-w-0 flex-1 leading-tight">
-        {status === 'in' ? statusText : status === 'over' ? strings.roomClosed() : strings.offline()}
+        {status === 'joined' ? statusText : status === 'over' ? strings.roomClosed() : strings.offline()}
       </output>
       {isFollowing && status !== 'over' && (
         <Button onClick={() => useStudentView.setState({ lab: 'taking' })}>{strings.stopFollowing()}</Button>

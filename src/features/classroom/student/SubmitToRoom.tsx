@@ -16,7 +16,7 @@ export function SubmitToRoom({ link }: { link: string }) {
   const last = phone.session.handIns.find((submission) => submission.exercise === exercise.id)
   const isOver = phone.status === 'over'
   const receivedText = last?.link === link ? strings.received() : strings.receivedEarlier()
-  const submit = () => client.send({ type: 'handIn', submission: { exercise: exercise.id, link } })
+  const submit = () => client.send({ type: 'submit', submission: { exercise: exercise.id, link } })
   return (
     <div className="mb-5 flex flex-col gap-2">
       {!isOver && (

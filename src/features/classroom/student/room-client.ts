@@ -3,7 +3,7 @@ import { reducePhone, type PhoneState, type PhoneEvent } from '../../../runtime/
 import { connectToBroker } from '../broker-connection.ts'
 
 export interface RoomClient {
-  send(event: Extract<PhoneEvent, { type: 'choose' | 'handIn' }>): void
+  send(event: Extract<PhoneEvent, { type: 'choose' | 'submit' }>): void
   /** Forces a new connection. After the phone sleeps, the old one may look alive but be dead. */
   reconnect(): void
   leave(): void
@@ -50,10 +50,10 @@ export function createRoomClient(
       onConnect: () => {
         send({ type: 'up' })
         clearTimeout(waitTimer)
-        waitTimer = setTimeout(() => send({ type: 'waited' }), RETAINED_WAIT_MS)
+        waitTimer = setTimeout(() => send({ type: 'timeout' }), RETAINED_WAIT_MS)
       },
       onDisconnect: () => send({ type: 'down' }),
-      onMessage: ({ text }) => send({ type: 'heard', text }),
+      onMessage: ({ text }) => send({ type: 'received', text }),
     },
   )
   return { send, reconnect: () => connection.reconnect(), leave }

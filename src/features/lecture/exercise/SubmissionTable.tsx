@@ -124,7 +124,7 @@ const SubmissionItem = memo(function SubmissionItem(props: SubmissionItemProps) 
   const summary = summarizeSubmission(row, { sameSolution, sameName }, basePlan)
   const { isPassed, result, changes, why, remarks } = summary
   // Show the start of a broken link, so that the lecturer can find it in the pasted text.
-  const name = summary.name || (grade?.kind === 'broken' ? `${link.slice(0, LINK_PREFIX_CHARS)}…` : strings.noName())
+  const name = summary.name || (grade?.kind === 'invalid' ? `${link.slice(0, LINK_PREFIX_CHARS)}…` : strings.noName())
   const play = () =>
     opener.workspace(async () => {
       const workspace = await openSharedLink(link)
@@ -141,7 +141,7 @@ const SubmissionItem = memo(function SubmissionItem(props: SubmissionItemProps) 
       <div className="min-w-0 flex-1">
         <p className="flex flex-wrap items-baseline gap-x-3">
           {grade && <span className="font-bold wrap-anywhere">{name}</span>}
-          {grade?.kind === 'judged' && (
+          {grade?.kind === 'graded' && (
             <span className="text-14 text-muted">{strings.faultsAdded({ count: grade.changeCount.faults })}</span>
           )}
         </p>
@@ -157,7 +157,7 @@ const SubmissionItem = memo(function SubmissionItem(props: SubmissionItemProps) 
         {changes !== '' && <p className="text-14 text-muted wrap-anywhere">{changes}</p>}
         {why !== '' && <p className="mt-1 wrap-anywhere">{why}</p>}
       </div>
-      {grade && grade.kind !== 'broken' && (
+      {grade && grade.kind !== 'invalid' && (
         <Button
           variant="outline"
           className="text-14"

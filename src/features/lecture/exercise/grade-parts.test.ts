@@ -42,6 +42,6 @@ test.each<[string, LecturePart]>([
   const authored = (await openPartRun({ ...source })).player.run().plan.scenario
   const exercise = { goal: goal.reached, authored }
   const grade = await gradeLink(link, exercise, registry, async (...run) => replaySolution(...run, protocol))
-  expect(grade).toMatchObject({ kind: 'judged', name: 'Ana', changeCount: { faults: 1 }, hasChecksumMismatch: false })
+  expect(grade).toMatchObject({ kind: 'graded', name: 'Ana', changeCount: { faults: 1 }, hasChecksumMismatch: false })
   expect(grade).toMatchObject({ state: status.kind === 'attempt' ? status.state : 'none' })
 })

@@ -28,26 +28,26 @@ export async function gradeSubmission(link: string, exercise: ExerciseSpec): Pro
   } catch {
     terminate()
     worker = undefined
-    return { kind: 'broken', problem: strings.gradingFailed() }
+    return { kind: 'invalid', problem: strings.gradingFailed() }
   } finally {
     clearTimeout(timer)
   }
 }
 
 export const isPassingGrade = (grade: SubmissionGrade | undefined): boolean =>
-  grade?.kind === 'judged' && grade.state === 'reached'
+  grade?.kind === 'graded' && grade.state === 'reached'
 
 export function describeGrade(grade: SubmissionGrade): string {
   switch (grade.kind) {
-    case 'broken':
+    case 'invalid':
       return translate(grade.problem)
-    case 'elsewhere':
+    case 'otherScenario':
       return strings.otherScenario({ title: translate(grade.title) })
-    case 'strange':
+    case 'lockedFieldsChanged':
       return strings.otherSetup({ what: formatList(grade.changedFields.map((field) => strings[field]())) })
-    case 'untouched':
+    case 'unchanged':
       return strings.untouched()
-    case 'judged':
+    case 'graded':
       return grade.state === 'reached' ? strings.reached() : strings.missed({ why: explainMissedGoal(grade) })
   }
 }

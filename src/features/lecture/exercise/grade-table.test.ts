@@ -19,7 +19,7 @@ function createSubmission(name: string, changes: Partial<Scenario>): SubmissionR
     link: `#${name}`,
     count: 1,
     labels: [],
-    grade: { kind: 'judged', ...outcome, solution: attempt, hasChecksumMismatch: false, name, why: `So says ${name}.` },
+    grade: { kind: 'graded', ...outcome, solution: attempt, hasChecksumMismatch: false, name, why: `So says ${name}.` },
   }
 }
 
@@ -30,7 +30,7 @@ test('builds one row per submission with its name, result, changes and explanati
       link: '#broken',
       count: 2,
       labels: ['Cleo'],
-      grade: { kind: 'broken', problem: 'The link is cut short.' },
+      grade: { kind: 'invalid', problem: 'The link is cut short.' },
     },
     createSubmission('Émile', { script: scenario.script.slice(0, 1), knobs: { ...scenario.knobs, ack: 'majority' } }),
     createSubmission('Ana', { script: solution }),
@@ -39,7 +39,7 @@ test('builds one row per submission with its name, result, changes and explanati
       link: '#F1',
       count: 1,
       labels: [],
-      grade: { kind: 'elsewhere', title: 'Split votes', name: 'ana', why: '' },
+      grade: { kind: 'otherScenario', title: 'Split votes', name: 'ana', why: '' },
     },
   ]
   const duplicates = findDuplicateSubmissions(rows)

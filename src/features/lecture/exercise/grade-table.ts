@@ -45,7 +45,7 @@ export function buildGradeTable(entries: readonly GradeEntry[], basePlan: Plan):
 
 function formatPassed({ grade }: SubmissionRow): string {
   if (!grade) return strings.pending()
-  if (grade.kind === 'broken') return strings.notGradable()
+  if (grade.kind === 'invalid') return strings.notGradable()
   return isPassingGrade(grade) ? strings.yes() : strings.no()
 }
 
@@ -74,7 +74,7 @@ export function summarizeSubmission(
   // Flag labels that differ from the name in the link: the link may be copied from another student.
   const otherLabels = labels.filter((text) => grade?.name && !text.includes(grade.name))
   const remarks = [
-    grade?.kind === 'judged' && grade.hasChecksumMismatch && strings.checksumMismatch(),
+    grade?.kind === 'graded' && grade.hasChecksumMismatch && strings.checksumMismatch(),
     count > 1 && strings.repeatedLink({ times: count }),
     otherLabels.length > 0 && strings.otherLabel({ text: otherLabels.join('”, “') }),
     sameName !== undefined && strings.sameName({ number: sameName }),
@@ -84,7 +84,7 @@ export function summarizeSubmission(
     name: getStudentName({ grade, labels }),
     isPassed: isPassingGrade(grade),
     result: grade ? describeGrade(grade) : strings.playing(),
-    changes: grade?.kind === 'judged' ? describeSolution(grade.solution, basePlan) : '',
+    changes: grade?.kind === 'graded' ? describeSolution(grade.solution, basePlan) : '',
     why: grade?.why ?? '',
     remarks: remarks.filter((remark) => remark !== false),
   }

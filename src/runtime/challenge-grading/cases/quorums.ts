@@ -26,9 +26,9 @@ export const missedWrites: TestCase = (context) => {
 
 /** Lets a write reach only one server. A read that returns it must write it back for later readers. */
 export const partialWrite: TestCase = (context) => {
-  readAfterPartialWrite(context, 'there')
+  readAfterPartialWrite(context, 'writer')
   context.servers.stabilize()
-  readAfterPartialWrite(context, 'elsewhere')
+  readAfterPartialWrite(context, 'other')
 }
 
 /** Sends a write to a server and isolates that server as soon as the value is on its disk. */
@@ -43,14 +43,14 @@ function writeToOneReplica({ nemesis, servers, clients }: TestContext, server: N
   nemesis.wait(5)
 }
 
-function readAfterPartialWrite(context: TestContext, where: 'there' | 'elsewhere'): void {
+function readAfterPartialWrite(context: TestContext, where: 'writer' | 'other'): void {
   const { servers, clients } = context
   const [a, b, c] = servers.shuffleLeaderFirst()
   const key = clients.randomKey()
   clients.awaitAll()
   writeToOneReplica(context, a, clients.makeWrite(key))
   servers.partition([c])
-  readUntilOk(context, key, [where === 'there' ? a : b])
+  readUntilOk(context, key, [where === 'writer' ? a : b])
   servers.partition([a])
   readUntilOk(context, key, [b])
 }
@@ -111,7 +111,7 @@ function readInPairs(context: TestContext, key: string, pairs: readonly (readonl
 /** Makes two servers pick the same version number. All must break the tie alike, whatever the arrival order. */
 export const concurrentWriters: TestCase = (context) => {
   const { nemesis, servers, clients } = context
-  for (const reader of ['the writer', 'the witness']) {
+  for (const reader of ['writer', 'witness']) {
     const [a, b, c] = servers.shuffleLeaderFirst()
     const key = clients.randomKey()
     clients.awaitAll()
@@ -122,7 +122,7 @@ export const concurrentWriters: TestCase = (context) => {
     slowLinks(context, b, [c], 60)
     for (const to of [a, b]) clients.send(to, clients.makeWrite(key))
     clients.awaitAll()
-    readInPairs(context, key, [[b, c], reader === 'the writer' ? [a, c] : [c, a]])
+    readInPairs(context, key, [[b, c], reader === 'writer' ? [a, c] : [c, a]])
   }
 }
 
